@@ -152,6 +152,8 @@ final class FoundRows {
     workspace.prepare(step.ranges(), step.ranges().reads());
     Search search = new Search(write);
     for (Object[] parameters : step.ranges().parameterRows()) {
+      // The query must draw the random numbers that this execution of the write will draw.
+      session.script().setStatementsRun(steps.nextStatement() + search.executions);
       CommandResult result =
           session.runAside(List.of(search.queryFor(step.statements().get(0), parameters)));
       search.add(

@@ -717,6 +717,21 @@ final class RowLocksIT {
     assertThat(outcome(user, "commit")).isEqualTo("ok");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE item SET n = 0 FROM (%s) AS drawn WHERE item.id = drawn.id",
+        "WITH drawn AS (%s) UPDATE item SET n = 0 FROM drawn WHERE item.id = drawn.id"
+      })
+  void writeThatJoinsRandomRowsCommits(String write) throws SQLException {
+    Connection user = begin(NEW);
+    run(user, "SELECT pg_advisory_xact_lock(1)");
+    run(user, write.formatted("SELECT id FROM item ORDER BY random() LIMIT 5"));
+
+    assertThat(outcome(user, "commit")).isEqualTo("ok");
+    assertThat(run(auto, "SELECT count(*) FROM item WHERE n = 0")).isEqualTo("5");
+  }
+
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(NEW);
