@@ -140,6 +140,13 @@ record Script(String name, List<String> lines) {
     return cases;
   }
 
+  /** Returns the cases without those that are refused only without a dialect. */
+  List<Case> casesWithDialect() {
+    return cases().stream()
+        .filter(each -> !(each.isPlain() && each.prefix().equals("refused")))
+        .toList();
+  }
+
   /** Returns the lines from an index on that have a given start, without that start. */
   private List<String> linesWith(String start, int from) {
     return lines.subList(from, lines.size()).stream()

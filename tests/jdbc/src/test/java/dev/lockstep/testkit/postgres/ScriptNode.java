@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** One node, which gives each script an empty database in the standard mode. */
@@ -29,9 +30,22 @@ final class ScriptNode implements AutoCloseable {
     cluster = LocalCluster.start(directory, 1);
   }
 
+  /** What a test does with a connection. */
+  interface Client {
+    void use(Connection connection) throws SQLException;
+  }
+
   void run(Script script, String property, BiConsumer<Case, Answer> answers) throws SQLException {
-    String options = "?" + property + PATIENCE;
     Reading reading = property.equals(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
+    List<Case> cases = reading == Reading.EXACT ? script.casesWithDialect() : script.cases();
+    withEmptyDatabase(
+        property,
+        connection ->
+            cases.forEach(each -> answers.accept(each, Answer.of(connection, each, reading))));
+  }
+
+  void withEmptyDatabase(String property, Client client) throws SQLException {
+    String options = "?" + property + PATIENCE;
     while (urls.size() <= DATABASES_AHEAD) {
       urls.add(cluster.createDatabase("script" + ++created));
     }
@@ -40,13 +54,7 @@ final class ScriptNode implements AutoCloseable {
     try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
         Statement administration = first.createStatement()) {
       try (Connection connection = DriverManager.getConnection(url + options)) {
-        script.cases().stream()
-            .filter(
-                each ->
-                    !(reading == Reading.EXACT
-                        && each.isPlain()
-                        && each.prefix().equals("refused")))
-            .forEach(each -> answers.accept(each, Answer.of(connection, each, reading)));
+        client.use(connection);
       }
       administration.execute("DROP DATABASE \"" + database + "\"");
     }
