@@ -72,7 +72,7 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
 
   /** Adds rows that a locking clause names. They meet locks as changed rows do. */
   Footprint with(List<KeyRange> locked) {
-    return new Footprint(reads, WriterWorkspace.concat(changes, locked));
+    return new Footprint(reads, Stream.concat(changes.stream(), locked.stream()).toList());
   }
 
   private static boolean isName(SqlToken token) {

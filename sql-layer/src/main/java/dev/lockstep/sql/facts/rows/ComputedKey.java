@@ -1,10 +1,7 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.runtime.connection.ScriptConnection;
-import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,13 +12,13 @@ import java.util.stream.IntStream;
  * rows are the keys.
  */
 final class ComputedKey {
-  private final Table index;
+  final Table index;
 
   /** The bit set of the table's columns that the key depends on. */
   private final long columns;
 
   /** Selects the key of the row with a given rowid, if the index has that row. */
-  private final String query;
+  final String query;
 
   /**
    * Describes an index of a table whose rowid has a name.
@@ -78,22 +75,5 @@ final class ComputedKey {
 
   boolean dependsOn(long changedColumns) {
     return (columns & changedColumns) != 0;
-  }
-
-  /** Returns the key of a row, or null if the index lacks the row or a part of its key is NULL. */
-  KeyRange of(long rowid, ScriptConnection on) throws SQLException {
-    Interval[] key;
-    try {
-      key = Lookups.point(index, query, new Object[] {rowid}, on);
-    } catch (SQLException e) {
-      if (!SqlErrors.classify(e).isStatementError()) {
-        throw e;
-      }
-      // An index accepts some conditions that a query does not, such as unknown schema names.
-      return null;
-    }
-    return key == null || index.keyNamedBy(key) == null
-        ? null
-        : KeyRange.of(index, key, Table.ALL, false);
   }
 }

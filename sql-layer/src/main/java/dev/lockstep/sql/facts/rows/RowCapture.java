@@ -2,6 +2,7 @@ package dev.lockstep.sql.facts.rows;
 
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -172,11 +173,29 @@ public final class RowCapture implements AutoCloseable {
 
   private void addComputedKeys(Table table, long rowid, long columns) throws SQLException {
     for (ComputedKey key : table.computedKeys) {
-      KeyRange value = key.dependsOn(columns) ? key.of(rowid, writer) : null;
+      KeyRange value = key.dependsOn(columns) ? valueOf(key, rowid) : null;
       if (value != null) {
         newKeys.add(value);
       }
     }
+  }
+
+  /** Returns the key of a row, or null if the index lacks the row or a part of its key is NULL. */
+  private KeyRange valueOf(ComputedKey computed, long rowid) throws SQLException {
+    Table index = computed.index;
+    Interval[] key;
+    try {
+      key = Lookups.point(index, computed.query, new Object[] {rowid}, writer);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // An index accepts some conditions that a query does not, such as unknown schema names.
+      return null;
+    }
+    return key == null || index.keyNamedBy(key) == null
+        ? null
+        : KeyRange.of(index, key, Table.ALL, false);
   }
 
   private void addKeys(Table table, Interval[] row, long columns, boolean hasNewRowid) {
