@@ -38,8 +38,8 @@ final class UncertifiedSteps {
   }
 
   /**
-   * Whether a plain query may be left out. Two kinds stay certified: a query by key of rows that
-   * the transaction has written, and one that may show rowids which are final only at the commit.
+   * Whether a plain query may be left out. It stays certified if it reads by key rows that the
+   * transaction has written, or may show rowids or copied values that are final only at the commit.
    *
    * @param isLong whether the transaction has not captured which rowids are keys
    */
@@ -50,17 +50,22 @@ final class UncertifiedSteps {
     List<KeyRange> reads = query.reads();
     boolean isByKey =
         Iterables.all(reads, KeyRange::isOneRow) && !steps.neededBy(reads, Set.of()).isEmpty();
-    return !isByKey && !mayShowChosenRowids(query, isLong);
+    return !isByKey
+        && !mayShowChosenRowids(query, isLong)
+        && writesNeededBy(query).stream().noneMatch(write -> Subqueries.giveValuesTo(write.ranges));
+  }
+
+  private List<ExecutedStep> writesNeededBy(StepRanges query) {
+    BitSet needs = steps.neededBy(query.reads(), Set.of());
+    return steps.dependencies().withTheirNeeds(needs, new BitSet(0)).stream()
+        .mapToObj(steps.list()::get)
+        .filter(step -> step.ranges != null)
+        .toList();
   }
 
   /** Whether a statement's result may have a rowid that SQLite will choose anew at the commit. */
   boolean mayShowChosenRowids(StepRanges query, boolean isLong) {
-    BitSet needs = steps.neededBy(query.reads(), Set.of());
-    List<ExecutedStep> writes =
-        steps.dependencies().withTheirNeeds(needs, new BitSet(0)).stream()
-            .mapToObj(steps.list()::get)
-            .filter(step -> step.ranges != null)
-            .toList();
+    List<ExecutedStep> writes = writesNeededBy(query);
     return writes.stream()
         .flatMap(write -> write.appendedTables.stream())
         .distinct()

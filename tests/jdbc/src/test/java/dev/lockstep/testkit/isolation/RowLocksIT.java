@@ -732,6 +732,22 @@ final class RowLocksIT {
     assertThat(run(auto, "SELECT count(*) FROM item WHERE n = 0")).isEqualTo("5");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO tag SELECT 'copy', n FROM item WHERE id = 1",
+        "UPDATE tag SET n = (SELECT n FROM item WHERE id = 1)"
+      })
+  void copiedValueThatWasReadCannotChangeAtTheCommit(String copy) throws SQLException {
+    Connection user = begin(NEW);
+    run(user, copy);
+    run(user, "SELECT sum(n) FROM tag");
+
+    run(auto, "UPDATE item SET n = n + 1 WHERE id = 1");
+
+    assertThat(outcome(user, "commit")).isEqualTo("40001");
+  }
+
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(NEW);
