@@ -7,7 +7,7 @@
 
   <groupId>dev.lockstep</groupId>
   <artifactId>lockstep-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
 
   <name>Lockstep</name>
@@ -49,6 +49,7 @@
     <module>testkit</module>
     <module>replica</module>
     <module>web</module>
+    <module>importer</module>
     <!-- These begin in this order. The long ones come first, so that none runs alone at the end. -->
     <module>distribution</module>
     <module>tests</module>
@@ -64,7 +65,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Fixed, so that the same sources give the same bytes. -->
-    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <calcite.version>1.42.0</calcite.version>
@@ -487,6 +488,11 @@
       <dependency>
         <groupId>org.jdbi</groupId>
         <artifactId>jdbi3-core</artifactId>
+        <version>${jdbi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jdbi</groupId>
+        <artifactId>jdbi3-postgres</artifactId>
         <version>${jdbi.version}</version>
       </dependency>
       <dependency>

@@ -27,6 +27,10 @@ public final class ReleaseCheck {
   private static final String PARENT = "lockstep-parent";
   private static final String BOM = "lockstep-bom";
   private static final String DRIVER = "lockstep-jdbc";
+
+  /** The copies of other people's libraries, whose sources are published by them. */
+  private static final String COPIED = "lockstep/shaded/";
+
   private static final List<List<String>> REQUIRED =
       List.of(
           List.of("name"),
@@ -156,7 +160,7 @@ public final class ReleaseCheck {
     }
   }
 
-  /** Names and packages of modules are unique, and each class has its source. */
+  /** Names and packages of modules are unique, and each of our classes has its source. */
   private void checkClasses(String artifact, Path jar, Path sources) throws IOException {
     try (JarFile zip = new JarFile(jar.toFile());
         ZipFile source = new ZipFile(sources.toFile())) {
@@ -177,7 +181,7 @@ public final class ReleaseCheck {
         String other = packages.put(name.substring(0, name.lastIndexOf('/')), artifact);
         require(
             other == null || other.equals(artifact), artifact, "has a package of " + other);
-        if (!name.contains("$")) {
+        if (!name.contains("$") && !name.startsWith(COPIED)) {
           String text = name.replaceAll("class$", "java");
           require(source.getEntry(text) != null, artifact, "has no source of " + name);
         }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how long databases of several sizes take to be imported, joined, started again and replaced; --help tells the options.
+# Measures the start, a join, a concurrent index, a backup and a restore of large databases; --help tells the options.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

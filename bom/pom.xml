@@ -7,7 +7,7 @@
   <!-- Without a parent: whoever imports this gets the versions of Lockstep's artifacts, and no other library's. -->
   <groupId>dev.lockstep</groupId>
   <artifactId>lockstep-bom</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
 
   <name>Lockstep: versions</name>

@@ -7,17 +7,17 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-distribution</artifactId>
   <name>Lockstep: distribution</name>
-  <description>The program lockstep, and the archive that operators install.</description>
+  <description>The program lockstep, and the distribution that operators install.</description>
 
   <properties>
     <bouncycastle.version>1.87</bouncycastle.version>
     <test.jvms.perCore>1.5</test.jvms.perCore>
-    <!-- Operators download the archive; nobody depends on this. -->
+    <!-- Operators download the distribution; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
@@ -42,6 +42,11 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-importer</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- For its rules where a statement ends. -->
     <dependency>

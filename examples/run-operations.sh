@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# An operator's evening and bad night, with the archive that is installed: three nodes with certificates and users, a database that
+# An operator's evening and bad night, with the distribution that is installed: three nodes with certificates and users, a database that
 # is imported, a dead node that is replaced, a rolling restart, a backup, the loss of everything, and the way back to a moment.
 # Prints each command before it is run, and ends with 0 only if nothing that was acknowledged is missing. Needs a JDK 17 or newer and openssl.
 set -euo pipefail
@@ -73,7 +73,7 @@ for variable in r1 c1 r2 c2 r3 c3 r4 c4; do
   declare "$variable=$port"
 done
 
-say "Install: unpack the archive, here once for each node"
+say "Install: unpack the distribution, here once for each node"
 for name in n1 n2 n3 n4; do
   mkdir "$name"
   run tar -xzf "$repository"/distribution/target/lockstep-*.tar.gz -C "$name" --strip-components=1

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-sql</artifactId>
@@ -15,6 +15,8 @@
   <description>Deterministic execution of SQL on SQLite, and what a statement is.</description>
 
   <properties>
+    <!-- Its order of texts belongs to the data format: see CollationOrderTest. -->
+    <icu4j.version>79.1</icu4j.version>
     <test.jvms.perCore>1</test.jvms.perCore>
   </properties>
 
@@ -27,6 +29,13 @@
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
       <version>${re2j.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>${icu4j.version}</version>
+      <!-- The jar holds its own copy. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -124,12 +133,74 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <!-- Not the shaded jar of an earlier build. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.lockstep.sql</Automatic-Module-Name>
             </manifestEntries>
           </archive>
         </configuration>
+      </plugin>
+      <!--
+        Indexes store ICU's sort keys, and a node or a read replica may run inside an application that has another ICU.
+        So the jar holds its own, under another name, and only the part that sorts.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>icu</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>com.ibm.icu:icu4j</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>com.ibm.icu</pattern>
+                  <shadedPattern>lockstep.shaded.icu</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>com.ibm.icu:icu4j</artifact>
+                  <includes>
+                    <include>**/*.class</include>
+                    <include>**/icudata/coll/*</include>
+                    <include>**/icudata/*.icu</include>
+                    <include>**/icudata/nfc.nrm</include>
+                    <include>**/icudata/keyTypeData.res</include>
+                    <include>**/icudata/timezoneTypes.res</include>
+                    <include>**/icudata/metadata.res</include>
+                    <include>**/icudata/langInfo.res</include>
+                    <include>**/icudata/icuver.res</include>
+                    <include>META-INF/maven/**/pom.properties</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/unames.icu</exclude>
+                    <exclude>**/number/**</exclude>
+                    <exclude>**/message2/**</exclude>
+                    <exclude>**/duration/**</exclude>
+                    <exclude>**/units/**</exclude>
+                    <exclude>**/breakiter/**</exclude>
+                    <exclude>**/*Format*.class</exclude>
+                    <exclude>**/*Transliterat*.class</exclude>
+                    <exclude>**/*Calendar*.class</exclude>
+                    <exclude>**/*Zone*.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-web</artifactId>
@@ -100,11 +100,30 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The console offers the manual's driver definition for DBeaver as a download. -->
+      <!-- The console shows the manual, and offers its driver definition for DBeaver as a download. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
+          <execution>
+            <id>manual</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/console/docs</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/docs</directory>
+                  <includes>
+                    <include>**/*.md</include>
+                    <include>images/*</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
           <execution>
             <id>dbeaver</id>
             <phase>generate-resources</phase>

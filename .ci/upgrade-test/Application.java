@@ -14,8 +14,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 
@@ -31,6 +34,10 @@ final class Application implements AutoCloseable {
 
   private interface Write {
     void store(String token) throws Exception;
+  }
+
+  interface Action {
+    void run() throws Exception;
   }
 
   private record Writer(String name, AtomicLong acknowledged, FutureTask<Void> task) {}
@@ -57,6 +64,9 @@ final class Application implements AutoCloseable {
   private final List<Writer> writers = new ArrayList<>();
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final Migrations migrations;
+
+  /** Each write holds the shared lock, so the exclusive one pauses all writers. */
+  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
 
   /** The URL that the release's manual recommends. */
   private final String url;
@@ -146,6 +156,7 @@ final class Application implements AutoCloseable {
 
   /** Returns false after a conflict. */
   private boolean attempt(Write write, String token) throws Exception {
+    pause.readLock().lock();
     try {
       write.store(token);
       tokens.acknowledged(token);
@@ -157,6 +168,19 @@ final class Application implements AutoCloseable {
         }
       }
       throw e;
+    } finally {
+      pause.readLock().unlock();
+    }
+  }
+
+  /** Runs an action while no write is under way, and returns the tokens acknowledged until then. */
+  Set<String> pauseFor(Action action) throws Exception {
+    pause.writeLock().lock();
+    try {
+      action.run();
+      return tokens.allAcknowledged();
+    } finally {
+      pause.writeLock().unlock();
     }
   }
 
@@ -231,19 +255,33 @@ final class Application implements AutoCloseable {
 
   /** Returns a summary of the writes, or throws if the rows contradict what a writer was told. */
   String check() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url);
-        Statement statement = connection.createStatement();
+    try (Connection connection = DriverManager.getConnection(url)) {
+      String summary = tokens.check(connection);
+      checkCounter(connection);
+      return summary;
+    }
+  }
+
+  /** Throws unless a restored database has exactly these writes. The writers must have ended. */
+  void checkRestored(String restoredUrl, Set<String> acknowledged) throws SQLException {
+    String properties = url.substring(url.indexOf('?'));
+    try (Connection connection = DriverManager.getConnection(restoredUrl + properties)) {
+      tokens.checkOnly(connection, acknowledged);
+      checkCounter(connection);
+    }
+  }
+
+  private static void checkCounter(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(
                 "SELECT n, (SELECT count(DISTINCT token) FROM entry WHERE token LIKE '%s-%%')"
                         .formatted(TRANSACTION)
                     + " FROM counter")) {
       row.next();
-      String summary = tokens.check(connection);
       if (row.getLong(1) != row.getLong(2)) {
         throw new AssertionError(row.getLong(2) + " transactions counted to " + row.getLong(1));
       }
-      return summary;
     }
   }
 

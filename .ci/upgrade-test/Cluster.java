@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class Cluster implements AutoCloseable {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final String HOST = "127.0.0.1";
-  private static final String DATABASE = "shop";
+  static final String DATABASE = "shop";
 
   /** The exit code of {@code lockstep verify} if a node cannot be compared yet. */
   private static final int NOT_COMPARED = 2;
@@ -31,6 +31,9 @@ final class Cluster implements AutoCloseable {
   /** The program that runs the administrator's commands. */
   private final Path commandHome;
 
+  /** How many restored clusters have been started. */
+  private int restored;
+
   Cluster(Path work, int firstPort, Path commandHome) {
     this.work = work;
     this.firstPort = firstPort;
@@ -39,9 +42,13 @@ final class Cluster implements AutoCloseable {
   }
 
   String url() {
+    return url(DATABASE);
+  }
+
+  String url(String database) {
     return NODES.stream()
         .map(this::address)
-        .collect(Collectors.joining(",", "jdbc:lockstep://", "/" + DATABASE));
+        .collect(Collectors.joining(",", "jdbc:lockstep://", "/" + database));
   }
 
   String versionOf(Path home) throws Exception {
@@ -49,33 +56,39 @@ final class Cluster implements AutoCloseable {
   }
 
   void found(Path home) throws Exception {
-    // If another cluster had these ports, the application would write to it.
-    for (int port = firstPort; port < firstPort + 2 * NODES.size(); port++) {
-      try {
-        new ServerSocket(port, 1, InetAddress.getByName(HOST)).close();
-      } catch (IOException e) {
-        throw new IOException("port " + port + " is not free; choose others with --port", e);
-      }
+    for (String node : NODES) {
+      requireFree(port(node));
+      requireFree(peerPort(node));
     }
     for (String node : NODES) {
       launch(node, home);
     }
     for (String node : NODES) {
-      awaitPort(node);
+      awaitPort(node, port(node));
+    }
+  }
+
+  /** If another cluster had the port, the application would write to it. */
+  private static void requireFree(int port) throws IOException {
+    try {
+      new ServerSocket(port, 1, InetAddress.getByName(HOST)).close();
+    } catch (IOException e) {
+      throw new IOException("port " + port + " is not free; choose others with --port", e);
     }
   }
 
   void start(String node, Path home) throws Exception {
     launch(node, home);
-    awaitPort(node);
+    awaitPort(node, port(node));
   }
 
   private void launch(String node, Path home) throws IOException {
     String members =
         NODES.stream()
-            .map(each -> each + "=" + HOST + ":" + (port(each) + NODES.size()) + ":" + port(each))
+            .map(each -> each + "=" + HOST + ":" + peerPort(each) + ":" + port(each))
             .collect(Collectors.joining(","));
-    ProcessBuilder program =
+    launch(
+        node,
         program(
             home,
             "start",
@@ -84,21 +97,58 @@ final class Cluster implements AutoCloseable {
             "--database=" + DATABASE,
             "--node=" + node,
             "--data=" + work.resolve(node),
+            "--archive=" + archive(),
             // New nodes then start from the snapshots of old ones, and old nodes get theirs.
             "--snapshot-entries=200",
             // On a busy machine, a shorter timeout causes one election after another.
-            "--election-timeout-millis=3000");
+            "--election-timeout-millis=3000"));
+  }
+
+  private void launch(String node, ProcessBuilder program) throws IOException {
     program.redirectOutput(Redirect.appendTo(work.resolve(node + ".log").toFile()));
     processes.put(node, program.start());
   }
 
-  private void awaitPort(String node) throws Exception {
+  /** The directory into which all nodes archive. */
+  Path archive() {
+    return work.resolve("archive");
+  }
+
+  void backUp(Path home, Path file) throws Exception {
+    requireSuccess("lockstep backup", run(home, "backup", address(NODES.get(0)), file.toString()));
+  }
+
+  /**
+   * Stops all nodes, starts a restored cluster of one node, and returns its URL. Each gets a port
+   * of its own, because a driver refuses another cluster at an address that it knows.
+   *
+   * @param source the arguments that tell {@code lockstep restore} what to restore
+   */
+  String replaceByRestored(List<String> source) throws Exception {
+    for (String running : List.copyOf(processes.keySet())) {
+      stop(running);
+    }
+    int port = firstPort + 2 * NODES.size() + restored;
+    requireFree(port);
+    String node = "restored" + ++restored;
+    String data = "--data=" + work.resolve(node);
+    String address = "--address=" + HOST + ":" + peerPort(NODES.get(0)) + ":" + port;
+    List<String> restore = new ArrayList<>(List.of("restore"));
+    restore.addAll(source);
+    restore.addAll(List.of(data, "--cluster=" + node, "--node=" + node, address));
+    requireSuccess(String.join(" ", restore), command(restore.toArray(String[]::new)));
+    launch(node, program(commandHome, "start", data));
+    awaitPort(node, port);
+    return "jdbc:lockstep://" + HOST + ":" + port + "/" + DATABASE;
+  }
+
+  private void awaitPort(String node, int port) throws Exception {
     Await.until(
         "the port of " + node,
         () -> {
           requireAlive();
           try {
-            new Socket(HOST, port(node)).close();
+            new Socket(HOST, port).close();
             return true;
           } catch (IOException notYet) {
             return false;
@@ -161,6 +211,23 @@ final class Cluster implements AutoCloseable {
         });
   }
 
+  boolean hasNewFormat() throws Exception {
+    Map<String, String> status = status("n1");
+    return status.containsKey("format") && status.get("format").equals(status.get("format.agreed"));
+  }
+
+  /** Runs statements with the new program's shell, and its dialect. */
+  void execute(String database, String sql) throws Exception {
+    String url = url(database) + "?dialect=postgresql15&sqlMode=standard&loginTimeout=10m";
+    requireSuccess(sql, command("sql", url, "-c", sql));
+  }
+
+  private static void requireSuccess(String what, Result result) {
+    if (result.exitCode() != 0) {
+      throw new AssertionError(what + ": " + result.output());
+    }
+  }
+
   private Result command(String... arguments) throws Exception {
     requireAlive();
     return run(commandHome, arguments);
@@ -203,6 +270,10 @@ final class Cluster implements AutoCloseable {
 
   private int port(String node) {
     return firstPort + NODES.indexOf(node);
+  }
+
+  private int peerPort(String node) {
+    return port(node) + NODES.size();
   }
 
   private String address(String node) {

@@ -10,7 +10,7 @@ import liquibase.resource.DirectoryResourceAccessor;
 import liquibase.ui.LoggerUIService;
 import org.flywaydb.core.Flyway;
 
-/** Runs migrations that each create a table and store a token. */
+/** Runs migrations that each create and change a table, and store a token. */
 final class Migrations {
   private static final String CHANGELOG = "changelog.sql";
   private static final String SCRIPT =
@@ -18,6 +18,11 @@ final class Migrations {
       CREATE TABLE %1$s (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE);
       INSERT INTO %1$s VALUES (1, 'first');
       ALTER TABLE %1$s ADD COLUMN price DECIMAL(10,2) DEFAULT 1.50;
+      CREATE INDEX %1$s_price ON %1$s (price);
+      CREATE VIEW %1$s_names AS SELECT name FROM %1$s;
+      ALTER TABLE %1$s RENAME COLUMN name TO title;
+      ALTER TABLE %1$s RENAME TO %1$s_renamed;
+      UPDATE %1$s_renamed SET price = 2 WHERE title IN (SELECT * FROM %1$s_names);
       INSERT INTO entry (token, part) VALUES ('%2$s', 1), ('%2$s', 2);
       """;
 

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Compares what writers were told with the table {@code entry}. Each write stores parts 1 and 2 of
@@ -34,9 +36,33 @@ final class Tokens {
     expected.put(token, List.of());
   }
 
+  /** Returns the tokens of all writes that have been acknowledged so far. */
+  Set<String> allAcknowledged() {
+    return expected.keySet().stream()
+        .filter(token -> !expected.get(token).isEmpty())
+        .collect(Collectors.toSet());
+  }
+
+  /** Throws unless exactly these writes are stored. The writers must have ended. */
+  void checkOnly(Connection connection, Set<String> acknowledged) throws SQLException {
+    Map<String, List<Integer>> wanted = new HashMap<>();
+    for (String token : expected.keySet()) {
+      wanted.put(token, acknowledged.contains(token) ? PARTS : List.of());
+    }
+    compare(connection, wanted);
+  }
+
   /** Returns a summary, or throws. May run beside writers, since it takes the outcomes first. */
   String check(Connection connection) throws SQLException {
     Map<String, List<Integer>> ended = Map.copyOf(expected);
+    compare(connection, ended);
+    long conflicts = ended.values().stream().filter(List::isEmpty).count();
+    return "%d writes stored once, %d conflicts not stored"
+        .formatted(ended.size() - conflicts, conflicts);
+  }
+
+  private static void compare(Connection connection, Map<String, List<Integer>> wanted)
+      throws SQLException {
     Map<String, List<Integer>> stored = new HashMap<>();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT token, part FROM entry ORDER BY part")) {
@@ -45,7 +71,7 @@ final class Tokens {
       }
     }
     List<String> faults = new ArrayList<>();
-    ended.forEach(
+    wanted.forEach(
         (token, parts) -> {
           List<Integer> found = stored.getOrDefault(token, List.of());
           if (!found.equals(parts)) {
@@ -56,8 +82,5 @@ final class Tokens {
       throw new AssertionError(
           faults.size() + " wrong writes: " + faults.stream().limit(FAULTS_SHOWN_MAX).toList());
     }
-    long conflicts = ended.values().stream().filter(List::isEmpty).count();
-    return "%d writes stored once, %d conflicts not stored"
-        .formatted(ended.size() - conflicts, conflicts);
   }
 }

@@ -1,22 +1,24 @@
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
  * Upgrades a cluster node by node under load. After each step the application writes and migrates,
- * and the rows and replicas are checked. {@code .ci/upgrade} starts this program.
+ * and the rows and replicas are checked. At the end, the new version restores a backup and the
+ * archive. {@code .ci/upgrade} starts this program.
  */
 public final class UpgradeTest {
   private static final long START_NANOS = System.nanoTime();
 
   private final Cluster cluster;
   private final Application application;
+  private final Restores restores;
   private final Path newHome;
 
   private UpgradeTest(Cluster cluster, Application application, Path newHome) {
     this.cluster = cluster;
     this.application = application;
+    this.restores = new Restores(cluster, application);
     this.newHome = newHome;
   }
 
@@ -37,7 +39,7 @@ public final class UpgradeTest {
         if (Boolean.parseBoolean(arguments[4])) {
           application.corrupt();
         }
-        new UpgradeTest(cluster, application, newHome).run();
+        new UpgradeTest(cluster, application, newHome).run(oldHome, work.resolve("backup.db"));
       }
     } catch (Exception | AssertionError e) {
       e.printStackTrace(System.out);
@@ -48,17 +50,22 @@ public final class UpgradeTest {
     System.exit(0);
   }
 
-  private void run() throws Exception {
+  private void run(Path oldHome, Path backup) throws Exception {
     checkWithLeader("n3", "three old nodes");
+    restores.addBackup(oldHome, backup);
+    application.awaitWrites();
+    restores.addMoment("before the upgrade");
     upgrade("n1");
     checkWithLeader("n3", "an old leader and one new follower");
     // Version 0.1.0 must not lead two newer nodes, so a new node takes over now.
     checkWithLeader("n1", "a new leader and two old followers");
+    restores.addMoment("during the upgrade");
     upgrade("n2");
     checkWithLeader("n1", "a new leader and one old follower");
     upgrade("n3");
-    Await.until("the new data format", this::hasNewFormat);
+    Await.until("the new data format", cluster::hasNewFormat);
     checkWithLeader("n1", "three new nodes in format " + cluster.status("n1").get("format"));
+    restores.addMoment("after the upgrade");
 
     progress("kill the leader, and start it again");
     cluster.kill("n1");
@@ -67,6 +74,7 @@ public final class UpgradeTest {
     application.finish();
     cluster.verify();
     progress(application.check());
+    restores.checkAll();
   }
 
   private void upgrade(String node) throws Exception {
@@ -75,11 +83,6 @@ public final class UpgradeTest {
     application.awaitWrites();
     cluster.start(node, newHome);
     cluster.verify();
-  }
-
-  private boolean hasNewFormat() throws Exception {
-    Map<String, String> status = cluster.status("n1");
-    return status.containsKey("format") && status.get("format").equals(status.get("format.agreed"));
   }
 
   /** Repeats the work if an election has replaced the leader meanwhile. */

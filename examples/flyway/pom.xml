@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-examples</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-example-flyway</artifactId>
@@ -18,13 +18,13 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-jdbc</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-flyway</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -36,7 +36,7 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-examples</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-example-outbox</artifactId>
@@ -18,14 +18,14 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-jdbc</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
 
     <!-- For nodes that can be killed; an application does not need it. -->
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
   </dependencies>
 </project>

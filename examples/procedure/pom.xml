@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-examples</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-example-procedure</artifactId>
@@ -18,14 +18,14 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-jdbc</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>runtime</scope>
     </dependency>
 
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

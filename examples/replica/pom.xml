@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-examples</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>lockstep-example-replica</artifactId>
@@ -18,7 +18,7 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-replica</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -29,7 +29,7 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,12 +1,22 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Lockstep's driver for DBeaver; docs/start/DBEAVER.md says where this file goes. -->
+<!-- Saved connections refer to the ids of provider and driver, so these must stay. -->
 <drivers>
+  <provider id="postgresql">
+    <driver id="lockstep-postgresql" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
+            class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
+            defaultDatabase="shop" custom="true" embedded="false">
+      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.5.0.jar" custom="true"/>
+      <property name="dialect" value="postgresql15"/>
+    </driver>
+  </provider>
+  <!-- For connections that were saved with this provider. Its table editor cannot change columns. -->
   <provider id="generic">
-    <driver id="lockstep-standard" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
+    <driver id="lockstep-standard" name="Lockstep (generic)" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
-      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
-      <property name="dialect" value="postgresql15"/>
+      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.5.0.jar" custom="true"/>
+      <property name="dialect" value="postgresql"/>
       <!-- Otherwise DBeaver cannot write UUIDs, JSON, intervals and enums, and takes a typed array
            for a single element. -->
       <property name="otherTypes" value="text"/>
@@ -24,12 +34,12 @@
       <parameter name="supports-truncate" value="true"/>
     </driver>
   </provider>
-  <!-- For databases in SQLite's mode. Saved connections refer to the two ids, so they must stay. -->
+  <!-- For databases in SQLite's mode. -->
   <provider id="sqlite">
     <driver id="lockstep" name="Lockstep (SQLite mode)" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
-      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.4.0.jar" custom="true"/>
+      <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.5.0.jar" custom="true"/>
       <!-- DBeaver would write a date or time that is an object back as a timestamp. -->
       <property name="dateTimeObjects" value="text"/>
       <!-- It edits booleans as numbers, and would make NULL of the word "false". -->

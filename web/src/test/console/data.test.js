@@ -3,12 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkpointsOf } from "../../main/resources/console/data/checkpoints.js";
 import { commentsOf, withoutTypeChecks } from "../../main/resources/console/data/definitions.js";
-import { errorRange } from "../../main/resources/console/data/error-range.js";
+import { locateError } from "../../main/resources/console/data/error-range.js";
 import { readEvents } from "../../main/resources/console/data/feed.js";
+import { layOut } from "../../main/resources/console/data/graph-layout.js";
 import { sampleBetween } from "../../main/resources/console/data/samples.js";
 import { jdbcUrl } from "../../main/resources/console/data/setup.js";
 import { Timeline } from "../../main/resources/console/data/timeline.js";
 import { displayText, toCsv } from "../../main/resources/console/data/values.js";
+import { progress } from "../../main/resources/console/ui/format.js";
 
 test("events may be split anywhere, and an incomplete event is dropped", async () => {
   const bytes = new TextEncoder().encode(':\n\nid: 1\ndata: "ä: \u2028"\n\nid: 2\ndata: "');
@@ -64,11 +66,58 @@ test("comments are found in tables and views, but not in texts", () => {
 test("an error is marked in the statement that failed", () => {
   const script = "SELECT x; SELECT x; SELECT y, y";
   const statements = script.split("; ");
+  const range = (count, message) => {
+    const { start, end } = locateError(script, 0, statements.slice(0, count), message);
+    return [start, end];
+  };
+  assert.deepEqual(range(2, "no such column: x (SQLSTATE 42703)"), [17, 18]);
+  assert.deepEqual(range(3, "no such column: y"), [20, 31]);
+});
+
+test("an error's line and column are those of the editor", () => {
+  const text = "SELECT y, y;\r\n  SELECT y, y;\nSELECT 1 +";
+  const message = 'no such column: y (at "y", line 1, column 11, offset 10; did you mean x?)';
+  const expected = {
+    start: 26,
+    end: 27,
+    message: 'no such column: y (at "y", line 2, column 13; did you mean x?)',
+  };
+  assert.deepEqual(locateError(text, 0, ["SELECT y, y", "SELECT y, y"], message), expected);
+  assert.deepEqual(locateError(text, 14, ["SELECT y, y"], message), expected);
   assert.deepEqual(
-    errorRange(script, statements.slice(0, 2), "no such column: x (SQLSTATE 42703)"),
-    [17, 18],
+    locateError(text, 0, ["SELECT 1 +"], "bad (at the end, line 1, column 19, offset 18)", 8),
+    { start: 29, end: 39, message: "bad (at the end, line 3, column 11)" },
   );
-  assert.deepEqual(errorRange(script, statements, "no such column: y"), [20, 31]);
+});
+
+test("in a diagram with cycles, boxes do not overlap, and lines join them and pass none", () => {
+  const width = 100;
+  const heights = Array.from({ length: 40 }, (_, i) => 40 + ((i * 37) % 160));
+  const edges = Array.from({ length: 45 }, (_, i) => ({
+    from: (i * 7) % 31,
+    fromY: 30,
+    to: (i * i) % 29,
+    toY: 10,
+  }));
+  const layout = layOut(width, heights, edges);
+  const boxesAt = (x, top, bottom) =>
+    layout.corners.flatMap((corner, i) =>
+      x >= corner.x && x <= corner.x + width && bottom >= corner.y && top <= corner.y + heights[i]
+        ? [i]
+        : [],
+    );
+  for (const [i, { x, y }] of layout.corners.entries()) {
+    assert.deepEqual(boxesAt(x, y, y + heights[i]), [i]);
+    assert.ok(x >= 0 && y >= 0 && x + width <= layout.width && y + heights[i] <= layout.height);
+  }
+  for (const [i, route] of layout.routes.entries()) {
+    assert.deepEqual(
+      route.flatMap(({ x, y }) => boxesAt(x, y, y)),
+      [edges[i].from, edges[i].to],
+    );
+    assert.ok(route.slice(1).every(({ x }, k) => Math.abs(x - route[k].x) <= width));
+  }
+  assert.deepEqual(layOut(width, [], []), { corners: [], routes: [], width: 0, height: 0 });
 });
 
 test("a checkpoint differs if any two nodes disagree", () => {
@@ -135,4 +184,13 @@ test("the JDBC URL names silent nodes too, and never asks to switch the SQL mode
     jdbcUrl(report("standard"), "shop", true),
     /shop\?dialect=postgresql15&sslrootcert=ca.crt$/,
   );
+});
+
+test("only a long transaction shows its progress", () => {
+  const shown = (work_millis, commit_percent) =>
+    progress({ runs: "1", work_millis, commit_percent });
+  assert.equal(shown("0", null), "–");
+  assert.equal(shown("0", "99"), "–");
+  assert.equal(shown("4000", null), "4 s in run 1");
+  assert.equal(shown("4000", "25"), "about 25 % of 4 s");
 });

@@ -36,6 +36,7 @@ async function seeProgress() {
 test("orders outlive the leader, and a new page knows what has happened", async () => {
   await click(demo, "Start traffic");
   await see(demo, "exactly once");
+  await page.getByRole("button", { name: "Traffic", exact: true, pressed: true }).waitFor();
   await click(demo, "Stop the leader");
   const [node] = /n\d/.exec(await demo.getByRole("button", { name: /Start n/ }).textContent());
   await seeProgress();

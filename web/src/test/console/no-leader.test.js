@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { card, launchBrowser, logIn, openConsole, see } from "./browser.js";
 
-test("login and the cluster page work without a leader", async (context) => {
+test("login, the cluster page and its runbooks work without a leader", async (context) => {
   const browser = await launchBrowser();
   context.after(() => browser.close());
   const { page, faults } = await openConsole(browser, process.env.CONSOLE_URL);
@@ -14,5 +14,13 @@ test("login and the cluster page work without a leader", async (context) => {
   await see(card(page, "Problems"), "Only 1 of 3 nodes serve");
   await see(card(page, "Problems"), "n2 does not answer");
   await page.getByRole("img", { name: "n1: no answer, n2: no answer" }).waitFor();
+
+  await card(page, "Problems")
+    .getByRole("row", { name: "no-majority" })
+    .getByText("Runbook")
+    .dispatchEvent("click");
+  await page.getByRole("heading", { name: "A database has no leader" }).waitFor();
+  await page.getByRole("link", { name: "both ports" }).click();
+  await page.locator(":focus", { hasText: /^Ports$/ }).waitFor();
   assert.deepEqual(faults, []);
 });

@@ -98,6 +98,14 @@ test("an error is marked, and ends the script and its transaction", async () => 
   await see(card(page, "1 row"), "1 in stock");
 });
 
+test("an error names its line in the editor", async () => {
+  await runSql(page, "SELECT 1;\nSELECT missing FROM stock");
+  await see(alert, '(at "missing", line 2, column 8)');
+  await typeSql(page, "\n\nSELECT absent FROM stock");
+  await click(page, "Explain");
+  await see(alert, '(at "absent", line 3, column 8)');
+});
+
 test("a warning is shown", async () => {
   await runSql(
     page,
@@ -181,6 +189,19 @@ test("Feeds shows earlier and new changes exactly, until the feed is dropped", a
   assert.deepEqual(await changes.locator("del").allTextContents(), ["'draft'"]);
   await run(`DROP FEED "of ${MARKUP}"`);
   await see(alert, MARKUP);
+});
+
+test("Diagram and Users work in SQLite's mode", async () => {
+  await visit(page, "Diagram");
+  await page
+    .getByRole("img", { name: `${MARKUP} (item) → stock (id)` })
+    .waitFor({ state: "attached" });
+  await visit(page, "Users");
+  await page.getByRole("link", { name: "guest" }).click();
+  await card(page, "guest").waitFor();
+  await click(page, "Grant rights");
+  await click(dialog, "Grant");
+  await see(card(page, "Rights"), "All tables in public");
 });
 
 test("Equality shows equal checkpoints, and compares everything", async () => {

@@ -4,7 +4,7 @@ import { click, connect, launchBrowser, openConsole, runSql, see, visit } from "
 
 const [url, directory] = process.argv.slice(2);
 
-/** Long enough for the warm-up to leave the plots, which show one minute. */
+/** Long enough for the load to become steady. */
 const BEFORE_FAILURE_MILLIS = 50_000;
 const PHASE_MILLIS = 15_000;
 
@@ -43,7 +43,6 @@ try {
   const { page } = await openConsole(browser, url, { viewport: { width: 1360, height: 890 } });
   const save = (name) => page.screenshot({ path: `${directory}/console-${name}.png` });
   await click(page, "Start traffic");
-  await click(page, "1 min");
   await pause(BEFORE_FAILURE_MILLIS);
   await click(page, "Stop the leader");
   await pause(PHASE_MILLIS);
@@ -61,6 +60,11 @@ try {
   await see(page, "Rows 1 to 50 of 111");
   await page.locator('[aria-busy="false"]').waitFor();
   await save("schema");
+
+  await page.goto(`${url}#/diagram?table=Track`);
+  await see(page, "foreign keys");
+  await page.mouse.move(0, 0);
+  await save("diagram");
 
   await visit(page, "Connect");
   await see(page, "jdbc:lockstep:");

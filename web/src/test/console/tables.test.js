@@ -175,7 +175,7 @@ test("routines and their triggers are shown", { skip: !IS_STANDARD }, async () =
   await open("item");
   await open("pair");
   await see(card(page, "Definition"), /CREATE TRIGGER stamped BEFORE UPDATE .* -- disabled/);
-  const list = page.getByRole("navigation", { name: "Tables" });
+  const list = page.getByRole("navigation", { name: "Objects" });
   assert.doesNotMatch(await list.textContent(), /lockstep_/);
   await list.getByRole("link", { name: "stamp" }).click();
   await see(card(page, "stamp"), "NEW.tie := '1';");

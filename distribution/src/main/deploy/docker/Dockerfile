@@ -1,8 +1,8 @@
-# An image of a node. In the directory that holds the archive:
+# An image of a node. In the directory that holds the distribution:
 #
-#   docker build --file lockstep-0.4.0/deploy/docker/Dockerfile --build-arg VERSION=0.4.0 --tag lockstep:0.4.0 .
+#   docker build --file lockstep-0.5.0/deploy/docker/Dockerfile --build-arg VERSION=0.5.0 --tag lockstep:0.5.0 .
 #   docker run --env LOCKSTEP_INSECURE=true --volume lockstep-data:/data --publish 127.0.0.1:7400:7400 \
-#     --stop-timeout 60 lockstep:0.4.0
+#     --stop-timeout 60 lockstep:0.5.0
 #
 # That is a single node to try things with, which lets in whoever reaches it. Settings are variables: LOCKSTEP_MEMBERS=…,
 # and LOCKSTEP_ADMIN_PASSWORD_FILE=… in place of LOCKSTEP_INSECURE. Without --stop-timeout Docker kills a node after 10 s,

@@ -25,7 +25,7 @@ x-settings: &settings
   LOCKSTEP_HTTP_BIND: 0.0.0.0
 
 x-node: &node
-  image: lockstep:0.4.0
+  image: lockstep:0.5.0
   # Only the owner of the directory "cluster" can read the keys. The volumes belong to the group 0.
   user: "${OWNER:?set OWNER to the user id that owns the directory cluster}:0"
   restart: unless-stopped

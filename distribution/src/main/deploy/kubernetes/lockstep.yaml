@@ -65,7 +65,7 @@ spec:
                 matchLabels: {app: lockstep}
       containers:
         - name: lockstep
-          image: lockstep:0.4.0
+          image: lockstep:0.5.0
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

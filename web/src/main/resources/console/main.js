@@ -1,19 +1,23 @@
 /** @file Starts the console: the login, the frame around the pages, and navigation. */
 import { logOut, resumeSession } from "./data/api.js";
-import { isLimited, leadingStatus, onCluster, watchCluster } from "./data/cluster.js";
+import { indexBuilds, isLimited, leadingStatus, onCluster, watchCluster } from "./data/cluster.js";
 import { activityPage } from "./pages/activity.js";
 import { backupsPage } from "./pages/backups.js";
 import { clusterPage } from "./pages/cluster.js";
 import { connectPage } from "./pages/connect.js";
+import { diagramPage } from "./pages/diagram.js";
 import { equalityPage } from "./pages/equality.js";
 import { feedsPage } from "./pages/feeds.js";
 import { askForLogin } from "./pages/login.js";
+import { manualPage } from "./pages/manual.js";
 import { schemaPage } from "./pages/schema.js";
 import { sqlPage } from "./pages/sql.js";
 import { statementsPage } from "./pages/statements.js";
+import { usersPage } from "./pages/users.js";
 import { databaseSelector } from "./ui/databases.js";
 import { h, render } from "./ui/dom.js";
 import { icon } from "./ui/icons.js";
+import { indexBuildBadge } from "./ui/index-builds.js";
 import { badge, button, errorNotice } from "./ui/widgets.js";
 
 /**
@@ -30,15 +34,19 @@ const PAGES = /** @type {const} */ ([
   { name: "equality", title: "Equality", show: equalityPage },
   { name: "sql", title: "SQL", show: sqlPage },
   { name: "schema", title: "Schema", show: schemaPage },
+  { name: "diagram", title: "Diagram", show: diagramPage },
   { name: "feeds", title: "Feeds", show: feedsPage },
   { name: "activity", title: "Activity", show: activityPage },
   { name: "statements", title: "Statements", show: statementsPage },
+  { name: "users", title: "Users", show: usersPage },
   { name: "backups", title: "Backups", show: backupsPage },
   { name: "connect", title: "Connect", show: connectPage },
+  { name: "manual", title: "Manual", show: manualPage },
 ]);
 
 const navigation = h("nav", { "aria-label": "Pages" });
 const heading = h("h1", { tabindex: -1 });
+const builds = h("div.builds");
 const mode = h("div");
 const health = h("div.health", { role: "status" });
 const main = h("main");
@@ -120,6 +128,7 @@ document.body.replaceChildren(
     h(
       "header.topbar",
       heading,
+      builds,
       databaseSelector(session.database),
       mode,
       health,
@@ -131,6 +140,7 @@ document.body.replaceChildren(
 );
 onCluster((state) => {
   render(health, healthBadge(state));
+  render(builds, state.report && !state.error && indexBuildBadge(indexBuilds(state.report)));
   render(mode, state.report && modeBadge(state.report));
 });
 watchCluster();

@@ -2,7 +2,7 @@
 
 /** @typedef {{ token: string, user: string, database: string }} Session */
 
-/** While the page goes to another database, its old token is expected to fail. */
+/** While the page gets another token, its old one is expected to fail. */
 let switching = false;
 
 /** @returns {Session | null} */
@@ -28,6 +28,22 @@ export async function resumeSession() {
  */
 export async function logIn(user, password) {
   return keep(await request("api/login", { user, password }));
+}
+
+/**
+ * Runs a change that ends the present login, and then logs in with the new password.
+ * @param {() => Promise<void>} change
+ * @param {string} user
+ * @param {string} password
+ */
+export async function logInAfter(change, user, password) {
+  switching = true;
+  try {
+    await change();
+    await logIn(user, password);
+  } finally {
+    switching = false;
+  }
 }
 
 /**
@@ -85,7 +101,12 @@ export async function request(path, body, { headers, signal } = {}) {
   } catch (cause) {
     throw new NoAnswerError(`${location.host} does not answer.`, { cause });
   }
-  if (response.status === 401 && session && !switching) {
+  if (
+    response.status === 401 &&
+    session &&
+    session.token === currentSession()?.token &&
+    !switching
+  ) {
     sessionStorage.removeItem("session");
     location.reload();
   }

@@ -32,6 +32,7 @@ import { sampleBetween } from "./samples.js";
  * @property {string | null} database
  * @property {string} cause
  * @property {string} nextStep
+ * @property {string} runbook a page of the manual, perhaps with an anchor
  */
 
 /**
@@ -112,4 +113,23 @@ export function leadingStatus({ nodes, leader }) {
  */
 export function isLimited({ nodes }) {
   return nodes.some(({ status }) => status && !("fault" in status));
+}
+
+/**
+ * Returns the running `CREATE INDEX CONCURRENTLY`, as `lockstep.index_builds` does. Only the leader
+ * knows them, and it tells only administrators.
+ * @param {Report} report
+ */
+export function indexBuilds(report) {
+  const status = leadingStatus(report);
+  const prefix = "index.percent.";
+  return Object.keys(status)
+    .filter((key) => key.startsWith(prefix))
+    .map((key) => key.slice(prefix.length))
+    .sort()
+    .map((name) => ({
+      name,
+      percent: Number(status[prefix + name]),
+      backlog: Number(status[`index.backlog.${name}`]),
+    }));
 }

@@ -85,6 +85,14 @@ export async function query(sql, ...parameters) {
 }
 
 /**
+ * Runs a statement as an application does: with the dialect, unless the mode is SQLite's.
+ * @param {string} sql
+ */
+export async function queryInDialect(sql) {
+  return rowsOf(await executeStatement({ sql, args: [] }, { zone: await dialectZone() }));
+}
+
+/**
  * @param {Result} result
  * @returns {Row[]}
  */
@@ -158,13 +166,22 @@ export function quoteName(name) {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
-/** Returns name and type of the user's tables and views. */
-export function listTables() {
-  return query(`SELECT name, type FROM sqlite_schema
-    WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*'
-      AND name NOT GLOB 'lockstep_type_*' AND name NOT GLOB 'lockstep_routine_*'
-      AND name NOT GLOB 'lockstep_trigger_*' AND name <> 'lockstep_schema'
-    ORDER BY name COLLATE NOCASE`);
+/**
+ * Returns `billing.invoice` for the name under which SQLite stores that table.
+ * @param {string} stored
+ */
+export function shownName(stored) {
+  return stored.replaceAll("∷", ".");
+}
+
+/**
+ * Returns a definition with `schema.name` for each stored name. Strings stay as they are.
+ * @param {string} sql
+ */
+export function shownSql(sql) {
+  return sql.replace(/'[^']*'|"[^"]*"|`[^`]*`|∷/g, (token) =>
+    token[0] === "'" ? token : token.replace("∷", token === "∷" ? "." : `${token[0]}.${token[0]}`),
+  );
 }
 
 /** @param {string} table */

@@ -57,7 +57,11 @@ function unquoted(name) {
 /** The keywords for the defaults that the standard mode makes from the clock. */
 export const CLOCK_DEFAULTS = new Map([
   ["replace(datetime('now', 'subsec'), '.000', '')", "CURRENT_TIMESTAMP"],
+  ["replace(datetime('now', 'subsec', 'subsecond'), '.000', '')", "CURRENT_TIMESTAMP"],
+  ["replace(datetime('now', 'subsecond'), '.000', '')", "CURRENT_TIMESTAMP"],
   ["datetime('now', '+0.5 seconds')", "CURRENT_TIMESTAMP"],
   ["replace(time('now', 'subsec'), '.000', '')", "CURRENT_TIME"],
+  ["replace(time('now', 'subsec', 'subsecond'), '.000', '')", "CURRENT_TIME"],
+  ["replace(time('now', 'subsecond'), '.000', '')", "CURRENT_TIME"],
   ["time('now', '+0.5 seconds')", "CURRENT_TIME"],
 ]);

@@ -18,10 +18,10 @@ async function readViews(prefix) {
   }));
 }
 
-/** Returns name, type and definition of each function and procedure. */
+/** Returns name, kind and definition of each function and procedure. */
 export async function listRoutines() {
   const views = await readViews("lockstep_routine_");
-  return views.map(({ name, sql }) => ({ name, type: sql.split(" ", 2)[1].toLowerCase(), sql }));
+  return views.map(({ name, sql }) => ({ name, kind: sql.split(" ", 2)[1].toLowerCase(), sql }));
 }
 
 /**

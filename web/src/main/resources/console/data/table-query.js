@@ -1,4 +1,5 @@
 /** @file Builds the queries that browse a table. Names are quoted, and values are parameters. */
+import { qualifiedSql } from "./catalog.js";
 import { quoteName } from "./database.js";
 import { decimalScale } from "./values.js";
 
@@ -65,6 +66,11 @@ export function countQuery(source, filters, limit) {
   return { sql: `SELECT count(*) ${rows}`, args };
 }
 
+/** @param {Source} source */
+export function tableSql({ name, zone }) {
+  return zone ? qualifiedSql(name) : quoteName(name);
+}
+
 /**
  * Qualifies a column, because SQLite takes an unknown name in double quotes for a text.
  * @param {string} name
@@ -109,7 +115,7 @@ function matchingRows(source, filters) {
   const conditions = filters.map((filter) => condition(filter, Boolean(source.zone)));
   const where = conditions.map(({ sql }) => sql).join(" AND ");
   return {
-    sql: `FROM ${quoteName(source.name)} AS t${where && ` WHERE ${where}`}`,
+    sql: `FROM ${tableSql(source)} AS t${where && ` WHERE ${where}`}`,
     args: conditions.flatMap(({ args }) => args),
   };
 }

@@ -1,7 +1,9 @@
 /** @file The activity page, which shows running statements and lock waits. */
+import { indexBuilds, onCluster } from "../data/cluster.js";
 import { execute, query } from "../data/database.js";
-import { h } from "../ui/dom.js";
-import { count, duration } from "../ui/format.js";
+import { h, render } from "../ui/dom.js";
+import { count, duration, progress } from "../ui/format.js";
+import { indexBuildCard } from "../ui/index-builds.js";
 import { badge, button, card, dialog, figures, liveView, table } from "../ui/widgets.js";
 
 /** @import { Row } from "../data/database.js" */
@@ -13,7 +15,12 @@ const STATE_TONES = { active: "good", waiting: "warn", committing: "accent" };
 export function activityPage(root, signal) {
   /** @type {Row[]} */
   let locks = [];
-  liveView(root, signal, async () => {
+  const [builds, sessions] = [h("div"), h("div.stack")];
+  root.append(builds, sessions);
+  onCluster(({ report, error }) => {
+    render(builds, report && !error && indexBuildCard(indexBuilds(report)));
+  }, signal);
+  liveView(sessions, signal, async () => {
     const connections = await query("SELECT * FROM lockstep.connections WHERE text IS NOT NULL");
     const transactions = await query(
       "SELECT * FROM lockstep.transactions ORDER BY age_millis DESC",
@@ -129,12 +136,6 @@ function client(row) {
   return row?.connection_id
     ? [h("b", row.connection_id), " ", h("span.hint", row.application)]
     : "–";
-}
-
-/** @param {Row} row */
-function progress({ runs, work_millis, commit_percent }) {
-  if (commit_percent) return `about ${commit_percent} % of ${duration(work_millis)}`;
-  return Number(runs) > 0 ? `${duration(work_millis)} in run ${runs}` : "–";
 }
 
 /** @param {Row} row */

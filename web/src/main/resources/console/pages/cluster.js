@@ -66,7 +66,7 @@ export function clusterPage(root, signal) {
     render(databases, report.databases && databaseCard(report.databases));
     render(picture, topology(report));
     render(nodes, nodeTable(report, demo));
-    plots.update(timeline.samplesWith(samples), timeline.events);
+    plots.update(timeline.samplesWith(samples), timeline.events, demo.traffic);
   }
 
   async function refreshDetails() {

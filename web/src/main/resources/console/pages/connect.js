@@ -78,7 +78,7 @@ function driverCard({ driver }, user) {
   return card(
     {
       title: "Java",
-      hint: `Put ${driver ?? "the jar from the archive's directory driver"} on the class path. It has no dependencies, and its class is dev.lockstep.jdbc.Driver.`,
+      hint: `Put ${driver ?? "the jar from the distribution's directory driver"} on the class path. It has no dependencies, and its class is dev.lockstep.jdbc.Driver.`,
       actions:
         driver &&
         button(

@@ -1,5 +1,5 @@
 /** @file The change feeds, and the changes of one feed as they are committed. */
-import { query } from "../data/database.js";
+import { query, shownName } from "../data/database.js";
 import { followFeed, positionBeforeLast } from "../data/feed.js";
 import { h, render } from "../ui/dom.js";
 import { bytes, count, duration } from "../ui/format.js";
@@ -49,12 +49,15 @@ function feedsCard(feeds) {
       [
         [
           "Name",
-          ({ name }) => h("a", { href: `#/feeds?${new URLSearchParams({ feed: name })}` }, name),
+          ({ name }) =>
+            h("a", { href: `#/feeds?${new URLSearchParams({ feed: name })}` }, shownName(name)),
         ],
         [
           "Tables",
           (feed) =>
-            feed.all_tables === "1" ? badge("all tables") : JSON.parse(feed.tables).join(", "),
+            feed.all_tables === "1"
+              ? badge("all tables")
+              : JSON.parse(feed.tables).map(shownName).join(", "),
           "wide",
         ],
         ["Kept for", (feed) => duration(1000 * Number(feed.keep_seconds)), "number"],

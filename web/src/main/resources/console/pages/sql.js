@@ -1,7 +1,7 @@
 /** @file Runs and explains the statements that the user types. */
 import { NoAnswerError } from "../data/api.js";
 import { cancel, dialectZone, explain, ROWS_MAX, runScript, split } from "../data/database.js";
-import { errorRange } from "../data/error-range.js";
+import { locateError } from "../data/error-range.js";
 import {
   addToHistory,
   loadDraft,
@@ -22,6 +22,7 @@ import { button, card, dialog, editorLink, errorNotice, notice, table } from "..
 /** @import { Content } from "../ui/dom.js" */
 
 const FIRST_QUERY = "SELECT node_id, role, applied_index FROM lockstep.nodes;";
+const EXPLAIN = "EXPLAIN LOCKSTEP ";
 const CANCEL_RETRY_MILLIS = 100;
 const KEYS = "Ctrl+Enter runs · Ctrl+Space completes · Esc leaves the editor";
 
@@ -102,6 +103,7 @@ class Worksheet {
   }
 
   async #run() {
+    const text = this.#editor.text;
     const { sql, offset } = this.#editor.selection();
     const statements = await split(sql);
     if (statements.length === 0) return notice("warn", "There is no statement to run.");
@@ -114,21 +116,29 @@ class Worksheet {
       reportUnknownOutcome,
     );
     const millis = performance.now() - began;
-    if (error && this.#editor.text.startsWith(sql, offset)) {
-      const [start, end] = errorRange(sql, statements.slice(0, results.length + 1), error);
-      this.#editor.markError(offset + start, offset + end);
-    }
+    const message =
+      error && this.#markError(text, offset, statements.slice(0, results.length + 1), error);
     if (/create|alter|drop/i.test(sql)) this.#editor.reloadNames();
     const place =
       statements.length > 1 ? `Statement ${results.length + 1} of ${statements.length}: ` : "";
     return [
-      error && notice("bad", place + error),
+      message && notice("bad", place + message),
       rolledBack
         ? notice("warn", "The transaction was rolled back, because the run ended before a COMMIT.")
         : results.length > 0 && summary(results, millis, zone),
       ...results.flatMap(({ warnings = [] }) => warnings.map((text) => notice("warn", text))),
       ...results.filter(({ cols }) => cols.length > 0).map(resultCard),
     ];
+  }
+
+  /**
+   * Underlines an error unless the text has changed, and returns the message with the editor's line.
+   * @param {Parameters<typeof locateError>} failure
+   */
+  #markError(...failure) {
+    const { start, end, message } = locateError(...failure);
+    if (this.#editor.text.startsWith(failure[0].slice(0, end))) this.#editor.markError(start, end);
+    return message;
   }
 
   /** Cancels the running script. Retries, as the cancel may reach the server before the script. */
@@ -140,9 +150,16 @@ class Worksheet {
   }
 
   async #explain() {
-    const statements = await split(this.#editor.selection().sql);
+    const text = this.#editor.text;
+    const { sql, offset } = this.#editor.selection();
+    const statements = await split(sql);
     if (statements.length !== 1) return notice("warn", "Select one statement to explain.");
-    const { rows } = await explain(`EXPLAIN LOCKSTEP ${statements[0]}`);
+    const { rows } = await explain(EXPLAIN + statements[0]);
+    const { refused, reason } = Object.fromEntries(rows.map(({ item, value }) => [item, value]));
+    if (refused) {
+      const message = this.#markError(text, offset, statements, reason, EXPLAIN.length);
+      return notice("bad", `${message} (SQLSTATE ${refused})`);
+    }
     return h(
       "div.columns",
       card(

@@ -8,6 +8,7 @@ import { button, card, notice } from "./widgets.js";
 /**
  * @typedef {object} Traffic
  * @property {"running" | "stopping" | "stopped"} state
+ * @property {number} ageMillis since it was started
  * @property {number} acknowledged
  * @property {number} failed orders that ended with an error
  * @property {number} checked acknowledged orders that the latest check has looked for
@@ -39,6 +40,11 @@ export class Demo {
     const actions = this.#actions;
     const state = await request("api/demo");
     if (actions === this.#actions) this.#state = state;
+  }
+
+  /** The latest run of sample traffic, if there was one. */
+  get traffic() {
+    return this.#state?.traffic;
   }
 
   /** @param {string | null} leader */

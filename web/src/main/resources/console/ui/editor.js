@@ -1,5 +1,6 @@
 /** @file The SQL editor: Ace, with completion of names and marks for errors. */
-import { listColumns, listTables, quoteName } from "../data/database.js";
+import { listTables } from "../data/catalog.js";
+import { listColumns, quoteName, shownName, shownSql } from "../data/database.js";
 import { h } from "./dom.js";
 
 /** @import { Ace } from "ace-builds" */
@@ -121,12 +122,13 @@ export class Editor {
   async #names() {
     const text = this.text.toLowerCase();
     const names = [];
-    for (const { name, type } of await this.#tables) {
-      names.push(completion(name, type));
-      if (text.includes(name.toLowerCase())) {
+    for (const { name, kind } of await this.#tables) {
+      names.push(completion(name, kind));
+      if (text.includes(shownName(name).toLowerCase())) {
         const columns = this.#columns.get(name) ?? listColumns(name).catch(() => []);
         this.#columns.set(name, columns);
-        names.push(...(await columns).map((column) => completion(column.name, name)));
+        const table = shownName(name);
+        names.push(...(await columns).map((column) => completion(column.name, table)));
       }
     }
     return names;
@@ -140,8 +142,8 @@ export class Editor {
  */
 function completion(name, meta) {
   return {
-    caption: name,
-    value: /^[a-z_]\w*$/i.test(name) ? name : quoteName(name),
+    caption: shownName(name),
+    value: shownSql(/^[a-z_][\w∷]*$/i.test(name) ? name : quoteName(name)),
     meta,
     score: 100,
   };

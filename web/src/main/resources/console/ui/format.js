@@ -72,3 +72,14 @@ function scaled(value, units, format) {
   const [suffix, size] = units.findLast((unit) => number >= unit[1]) ?? units[0];
   return format.format(number / size) + suffix;
 }
+
+/**
+ * Says how far a transaction is. One that has worked for less than a second has nothing to show.
+ * @param {Record<string, Measurement>} transaction a row of lockstep.transactions
+ */
+export function progress({ runs, work_millis, commit_percent }) {
+  if (Number(work_millis ?? 0) < 1000) return "–";
+  return commit_percent
+    ? `about ${commit_percent} % of ${duration(work_millis)}`
+    : `${duration(work_millis)} in run ${runs}`;
+}

@@ -1,6 +1,7 @@
 /** @file The cluster's problems, as `lockstep status` lists them. */
 import { h } from "./dom.js";
-import { badge, card, table } from "./widgets.js";
+import { icon } from "./icons.js";
+import { badge, card, manualLink, table } from "./widgets.js";
 
 const TONES = /** @type {const} */ ({ critical: "bad", warning: "warn", notice: "plain" });
 
@@ -17,6 +18,10 @@ export function problemCard(problems) {
         "Cause and next step",
         ({ cause, nextStep }) => h("div", h("p", cause), h("p.hint", nextStep)),
         "wide",
+      ],
+      [
+        "",
+        ({ runbook }) => h("a.button", { href: manualLink(runbook) }, icon("manual"), "Runbook"),
       ],
     ]),
   );

@@ -160,3 +160,18 @@ export function liveView(root, signal, load) {
 export function editorLink(sql) {
   return `#/sql?${new URLSearchParams({ q: sql })}`;
 }
+
+/**
+ * A link to the Schema page.
+ * @param {"table" | "type" | "routine"} group
+ * @param {string} name the stored name
+ */
+export function schemaLink(group, name) {
+  return `#/schema?${new URLSearchParams({ [group]: name })}`;
+}
+
+/** @param {string} target such as `docs/operations/NODES.md#add-a-node` */
+export function manualLink(target) {
+  const [page, heading] = target.split("#");
+  return `#/manual?${new URLSearchParams({ page, ...(heading && { heading }) })}`;
+}

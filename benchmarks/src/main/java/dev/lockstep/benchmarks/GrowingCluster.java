@@ -4,21 +4,24 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
 import dev.lockstep.testkit.ProcessNode;
 import java.io.IOException;
-import java.net.HttpURLConnection;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A local cluster of node processes that join one after another. Closing the cluster kills the
- * processes.
+ * A local cluster of up to two node processes, and the commands that work on it. Closing the
+ * cluster kills the processes.
  */
 final class GrowingCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
@@ -26,24 +29,31 @@ final class GrowingCluster implements AutoCloseable {
   private static final int RAFT_PORT_OFFSET = 10;
   private static final int HTTP_PORT_OFFSET = 20;
   private static final long PATIENCE_MINUTES = 60;
-  private static final int LOOK_MILLIS = 100;
+  private static final int LOOK_MILLIS = 250;
   private static final int ANSWER_MILLIS = 10_000;
 
   private final Path base;
   private final int firstPort;
   private final List<String> jvmOptions;
+  private final List<String> nodeOptions;
   private final Map<Integer, Process> processes = new TreeMap<>();
 
-  GrowingCluster(Path base, int firstPort, List<String> jvmOptions) {
-    this.base = base;
+  GrowingCluster(Path base, int firstPort, List<String> jvmOptions, List<String> nodeOptions)
+      throws IOException {
+    this.base = Files.createDirectories(base);
     this.firstPort = firstPort;
     this.jvmOptions = List.copyOf(jvmOptions);
+    this.nodeOptions = List.copyOf(nodeOptions);
   }
 
-  /** Returns a JDBC URL that lists all three nodes, whether or not they have joined. */
+  /** Returns a JDBC URL that lists both nodes, whether or not they are members. */
   String url() {
-    return "jdbc:lockstep://%s:%d,%s:%d,%s:%d/%s"
-        .formatted(HOST, firstPort + 1, HOST, firstPort + 2, HOST, firstPort + 3, DATABASE);
+    return "jdbc:lockstep://%s,%s/%s?dialect=postgresql15"
+        .formatted(clientAddress(1), clientAddress(2), DATABASE);
+  }
+
+  private String clientAddress(int node) {
+    return HOST + ":" + (firstPort + node);
   }
 
   private String address(int node) {
@@ -54,63 +64,77 @@ final class GrowingCluster implements AutoCloseable {
     return String.valueOf(firstPort + HTTP_PORT_OFFSET + node);
   }
 
-  /** Creates the first node from a SQLite file, without starting it. */
-  void create(Path file) throws Exception {
+  /** Creates the first node, without starting it. */
+  void create(NewCluster.Content content) throws Exception {
     NodeConfig.Member self = NodeConfig.Member.parse("n1=" + address(1));
     NewCluster.create(
-        new NodeConfig("benchmark", "n1", List.of(self), base.resolve("n1")).withDatabase(DATABASE),
-        target -> Files.copy(file, target));
+        new NodeConfig("benchmark", "n1", List.of(self), data(1)).withDatabase(DATABASE), content);
   }
 
-  void start(int node) throws IOException {
-    processes.put(
-        node, run("start", "--data", data(node).toString(), "--http-port", httpPort(node)));
+  /** Creates the first node from a backup, without starting it. */
+  void restore(Path backup) throws IOException, InterruptedException {
+    complete(
+        "restore",
+        backup.toString(),
+        "--data",
+        data(1).toString(),
+        "--cluster",
+        "restored",
+        "--node",
+        "n1",
+        "--address",
+        address(1));
   }
 
-  void join(int node) throws IOException {
-    processes.put(
-        node,
-        run(
-            "start",
-            "--join",
-            HOST + ":" + (firstPort + 1),
-            "--node",
-            "n" + node,
-            "--address",
-            address(node),
-            "--data",
-            data(node).toString(),
-            "--http-port",
-            httpPort(node)));
+  void backUp(int node, Path backup) throws IOException, InterruptedException {
+    complete("backup", clientAddress(node), backup.toString());
   }
 
-  /** Removes a dead node from the cluster. */
-  void remove(int node) throws IOException, InterruptedException {
-    Process process = run("member", "remove", HOST + ":" + (firstPort + 1), "n" + node);
-    if (process.waitFor() != 0) {
-      throw new IllegalStateException("n" + node + " is not removed; see " + base);
+  /** Starts the first node, and waits until it serves. */
+  void start() throws IOException, InterruptedException {
+    launch(1);
+    await(1, "/health/ready");
+  }
+
+  /** Lets the second node join, and waits until it votes and has applied the log. */
+  void join() throws IOException, InterruptedException {
+    launch(2, "--join", clientAddress(1), "--node", "n2", "--address", address(2));
+    await(2, "/health/ready");
+    await(2, "/health/caught-up");
+  }
+
+  /** Leaves the second node alone, and deletes the data of the first. */
+  void removeFirst() throws IOException, InterruptedException {
+    complete("member", "remove", clientAddress(2), "n1");
+    kill(1);
+    delete(data(1));
+    await(2, "/health/ready");
+  }
+
+  private void launch(int node, String... more) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("start", "--data", data(node).toString()));
+    arguments.addAll(List.of("--http-port", httpPort(node)));
+    arguments.addAll(List.of(more));
+    arguments.addAll(nodeOptions);
+    processes.put(node, run("n" + node, arguments));
+  }
+
+  private void complete(String... arguments) throws IOException, InterruptedException {
+    Process process = run("commands", List.of(arguments));
+    try {
+      if (process.waitFor() != 0) {
+        throw new IllegalStateException("'lockstep " + arguments[0] + "' failed; see " + base);
+      }
+    } finally {
+      process.destroyForcibly();
     }
   }
 
-  /** Waits until the cluster can tolerate the loss of one node. */
-  void awaitSpareNode() throws IOException, InterruptedException {
-    String status;
-    do {
-      Thread.sleep(LOOK_MILLIS);
-      Process process = command("status", HOST + ":" + (firstPort + 1)).start();
-      status = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } while (!status.contains("one node may fail"));
-  }
-
-  private Process run(String... arguments) throws IOException {
-    return command(arguments)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(base.resolve("nodes.log").toFile()))
+  private Process run(String logName, List<String> arguments) throws IOException {
+    return new ProcessBuilder(ProcessNode.command(jvmOptions, arguments))
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(base.resolve(logName + ".log").toFile()))
         .start();
-  }
-
-  private ProcessBuilder command(String... arguments) {
-    return new ProcessBuilder(ProcessNode.command(jvmOptions, List.of(arguments)))
-        .redirectErrorStream(true);
   }
 
   private Path data(int node) {
@@ -118,11 +142,7 @@ final class GrowingCluster implements AutoCloseable {
   }
 
   void kill(int node) throws InterruptedException {
-    processes.get(node).destroyForcibly().waitFor();
-  }
-
-  void wipe(int node) throws IOException {
-    delete(data(node));
+    processes.remove(node).destroyForcibly().waitFor();
   }
 
   static void delete(Path directory) throws IOException {
@@ -135,38 +155,50 @@ final class GrowingCluster implements AutoCloseable {
     }
   }
 
-  /** Waits until a node can serve up-to-date reads, and returns the seconds waited. */
-  double awaitAnswer(int node) throws InterruptedException {
+  /** Asks over HTTP, since the driver could connect to a different node. */
+  private void await(int node, String healthCheck) throws InterruptedException {
     long begin = System.nanoTime();
-    while (!answers(node)) {
+    while (get(node, healthCheck).isEmpty()) {
       if (!processes.get(node).isAlive()
           || System.nanoTime() - begin > TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
         throw new IllegalStateException("n" + node + " does not serve; see " + base);
       }
       Thread.sleep(LOOK_MILLIS);
     }
-    return (System.nanoTime() - begin) / 1e9;
   }
 
-  /** Checks this node's readiness over HTTP, since the driver could connect to a different node. */
-  private boolean answers(int node) {
+  /** Returns the page, or nothing if the node answers with an error or not at all. */
+  private Optional<String> get(int node, String path) {
     try {
-      HttpURLConnection asked =
-          (HttpURLConnection)
-              URI.create("http://" + HOST + ":" + httpPort(node) + "/health/ready")
-                  .toURL()
-                  .openConnection();
+      URLConnection asked =
+          URI.create("http://" + HOST + ":" + httpPort(node) + path).toURL().openConnection();
       asked.setConnectTimeout(ANSWER_MILLIS);
       asked.setReadTimeout(ANSWER_MILLIS);
-      return asked.getResponseCode() == HttpURLConnection.HTTP_OK;
+      try (InputStream page = asked.getInputStream()) {
+        return Optional.of(new String(page.readAllBytes(), StandardCharsets.UTF_8));
+      }
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 
-  /** Returns the peak resident memory of a node's process in MiB, or 0 if unavailable. */
-  long memoryMib(int node) {
-    Path status = Path.of("/proc", String.valueOf(processes.get(node).pid()), "status");
+  /** Returns the highest term of the running nodes, or 0 if none runs. */
+  long term() {
+    return processes.keySet().stream()
+        .flatMap(node -> get(node, "/metrics").orElse("").lines())
+        .filter(line -> line.matches("lockstep_term[ {].*"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the most resident memory that a running node has had, in MiB, or 0 if unknown. */
+  long memoryMib() {
+    return processes.values().stream().mapToLong(GrowingCluster::memoryMib).max().orElse(0);
+  }
+
+  private static long memoryMib(Process process) {
+    Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
     try {
       return Files.readAllLines(status).stream()
           .filter(line -> line.startsWith("VmHWM:"))
@@ -181,7 +213,7 @@ final class GrowingCluster implements AutoCloseable {
   @Override
   public void close() {
     for (Process process : processes.values()) {
-      process.destroyForcibly();
+      process.destroyForcibly().onExit().join();
     }
   }
 }

@@ -84,6 +84,12 @@ public final class PostgresBenchmark implements Callable<Integer> {
       description = "standard or sqlite. With --replica it is always sqlite.")
   private String sqlMode = "standard";
 
+  @Option(
+      names = "--dialect",
+      paramLabel = "NAME",
+      description = "The dialect in Lockstep's URL. SQLite's mode has none.")
+  private String dialect = "postgresql15";
+
   @Option(names = "--warehouses", paramLabel = "N", description = "Warehouses of tpcc.")
   private int warehouses = Scale.DEFAULT_WAREHOUSES;
 
@@ -143,7 +149,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
         new ReplicaBenchmark(cluster, postgresUrl, data, warmUpSeconds, seconds).run();
         return 0;
       }
-      List<String> urls = List.of(cluster.url(), postgresUrl);
+      List<String> urls = List.of(withDialect(cluster.url()), postgresUrl);
       for (Workload workload : reusing) {
         System.out.println("Loading: " + workload.label());
         onAll(urls, connection -> workload.createTables(connection, scale));
@@ -152,7 +158,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
         System.out.println("Warming up: " + workload.label());
         for (Isolation level : levels) {
           // Warm up with few clients, to leave CPU time for the JIT compilers.
-          run(new Cell(workload, 4, 0), level, scale, cluster.url(), warmUpSeconds);
+          run(new Cell(workload, 4, 0), level, scale, urls.get(0), warmUpSeconds);
         }
       }
       System.out.printf(
@@ -170,10 +176,14 @@ public final class PostgresBenchmark implements Callable<Integer> {
     return 0;
   }
 
+  private String withDialect(String url) {
+    return sqlMode.equals("standard") ? url + "?dialect=" + dialect : url;
+  }
+
   private void compare(BenchmarkCluster cluster, Cell cell, Isolation level, Scale scale)
       throws Exception {
     int leader = cluster.leader();
-    LoadResult ours = measure(cell, level, scale, cluster.url(leader));
+    LoadResult ours = measure(cell, level, scale, withDialect(cluster.url(leader)));
     if (cluster.leader() != leader) {
       // The driver reaches a new leader directly, without the delay.
       System.out.println("The leader has changed: discard the next line");

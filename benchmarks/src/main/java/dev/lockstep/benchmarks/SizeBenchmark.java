@@ -1,40 +1,48 @@
 package dev.lockstep.benchmarks;
 
+import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.runtime.value.Collation;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the times that grow with database size: importing, and adding, restarting or replacing a
- * node. Also reports the longest pause of a concurrent writer. All nodes share one machine and
- * disk.
+ * Measures the steps whose time grows with a database's size, beside a steady writer: the start, a
+ * join, a concurrent index, a backup and a restore. All nodes share one machine and disk, so copies
+ * are deleted as early as possible, and there are never more than four.
  */
 @Command(
     name = "benchmarks/run-sizes.sh",
     sortOptions = false,
     mixinStandardHelpOptions = true,
-    description = {"Measures databases of several sizes, and prints a table.", ""})
+    description = {"Measures databases of several sizes, and prints a table for each.", ""})
 public final class SizeBenchmark implements Callable<Integer> {
+  private static final int PAGE_BYTES = 4_096;
   private static final int ROW_BYTES = 4_000;
-  private static final int ROWS_PER_MIB = (1 << 20) / ROW_BYTES;
+  private static final int ROWS_PER_MIB = (1 << 20) / PAGE_BYTES;
+  private static final int WRITES_PER_SECOND = 50;
+  private static final int RESTORED_PORT_OFFSET = 30;
+  private static final int COUNT_SECONDS_MAX = 600;
 
   @Option(
       names = "--mib",
       split = ",",
       paramLabel = "N",
-      defaultValue = "1024,2048,5120",
+      defaultValue = "1024",
       description = "Sizes of the databases. Default: ${DEFAULT-VALUE}.")
   private List<Integer> sizes;
 
@@ -43,7 +51,7 @@ public final class SizeBenchmark implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "benchmarks/target",
       description =
-          "Where everything is kept meanwhile: six times the largest size. Default:"
+          "Where everything is kept meanwhile: a little over four times the largest size. Default:"
               + " ${DEFAULT-VALUE}.")
   private Path directory;
 
@@ -62,6 +70,17 @@ public final class SizeBenchmark implements Callable<Integer> {
       description = "JVM options of the nodes. Default: ${DEFAULT-VALUE}.")
   private List<String> jvmOptions;
 
+  @Option(
+      names = "--node",
+      split = " ",
+      paramLabel = "OPTIONS",
+      description = "Further options of 'lockstep start'.")
+  private List<String> nodeOptions = new ArrayList<>();
+
+  private interface Step {
+    void run() throws Exception;
+  }
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new SizeBenchmark()).execute(arguments));
   }
@@ -71,126 +90,137 @@ public final class SizeBenchmark implements Callable<Integer> {
     // Use a subdirectory, because the benchmark deletes its directory and --data may hold other
     // files.
     directory = directory.resolve("lockstep-sizes");
-    System.out.println(
-        "| MiB | import | start | join | writers' longest pause | killed, and back | replaced |"
-            + " memory of the leader, of the new node |");
-    System.out.println("|---|---|---|---|---|---|---|---|");
     for (int mib : sizes) {
-      System.out.println(measure(mib));
+      if (Files.exists(directory)) {
+        GrowingCluster.delete(directory);
+      }
+      measure(mib);
+      // Delete only on success, to keep the logs of a failed run until the next run.
+      GrowingCluster.delete(directory);
     }
     DiskRate disk = DiskRate.measure(directory);
     GrowingCluster.delete(directory);
     System.out.printf(
-        "%nThe disk forces %,.0f writes of 4 KiB a second; %d processors.%n",
+        "The disk forces %,.0f writes of 4 KiB a second; %d processors.%n",
         disk.perSecond(), Runtime.getRuntime().availableProcessors());
     return 0;
   }
 
-  private String measure(int mib) throws Exception {
-    if (Files.exists(directory)) {
-      GrowingCluster.delete(directory);
+  private void measure(int mib) throws Exception {
+    long items = (long) mib * ROWS_PER_MIB;
+    try (GrowingCluster cluster = cluster("original", port);
+        GrowingCluster restored = cluster("restored", port + RESTORED_PORT_OFFSET)) {
+      cluster.create(file -> fill(file, items));
+      System.out.printf(
+          "| %,d MiB, %,d rows | seconds | writer's longest pause, s | failed writes | elections |"
+              + " peak memory of a node, MiB |%n|---|--:|--:|--:|--:|--:|%n",
+          mib, items);
+      System.out.printf(
+          "| first start | %.0f | | | | %d |%n", seconds(cluster::start), cluster.memoryMib());
+      try (SteadyWriter writer = new SteadyWriter(cluster.url(), WRITES_PER_SECOND)) {
+        BitSet beforeBackup = runSteps(cluster, restored, writer);
+        BitSet acknowledged = writer.stop();
+        check(cluster.url(), items, acknowledged);
+        check(restored.url(), items, beforeBackup);
+        System.out.printf(
+            "%nAll %,d acknowledged writes are there, and the restored copy has the %,d from before"
+                + " the backup.%n%n",
+            acknowledged.cardinality(), beforeBackup.cardinality());
+      }
     }
-    Files.createDirectories(directory);
-    Path file = directory.resolve("source.db");
-    fill(file, mib);
-    List<Object> row = new ArrayList<>(List.of(mib));
-    try (GrowingCluster cluster = new GrowingCluster(directory, port, jvmOptions)) {
-      long begin = System.nanoTime();
-      cluster.create(file);
-      row.add(seconds((System.nanoTime() - begin) / 1e9));
-      Files.delete(file);
-      cluster.start(1);
-      row.add(seconds(cluster.awaitAnswer(1)));
-      Writer writer = new Writer(cluster.url());
-      writer.start();
-      cluster.join(2);
-      row.add(seconds(cluster.awaitAnswer(2)));
-      row.add(writer.takeLongestPause());
-      cluster.join(3);
-      cluster.awaitAnswer(3);
-      cluster.awaitSpareNode();
-      cluster.kill(2);
-      cluster.start(2);
-      row.add(seconds(cluster.awaitAnswer(2)));
-      cluster.awaitSpareNode();
-      long memory = cluster.memoryMib(3);
-      cluster.kill(3);
-      cluster.remove(3);
-      cluster.wipe(3);
-      cluster.join(3);
-      row.add(seconds(cluster.awaitAnswer(3)) + ", pause " + writer.takeLongestPause());
-      row.add(cluster.memoryMib(1) + " MiB, " + memory + " MiB");
-      writer.end();
-    }
-    // Delete only on success, to keep the logs of a failed run until the next run.
-    GrowingCluster.delete(directory);
-    return "| " + String.join(" | ", row.stream().map(String::valueOf).toList()) + " |";
   }
 
-  private static String seconds(double seconds) {
-    return "%.1f s".formatted(seconds);
+  private GrowingCluster cluster(String name, int firstPort) throws IOException {
+    return new GrowingCluster(directory.resolve(name), firstPort, jvmOptions, nodeOptions);
   }
 
-  private static void fill(Path file, int mib) throws SQLException {
-    Random random = new Random(1);
+  /** Returns the writes that were acknowledged before the backup. */
+  private BitSet runSteps(GrowingCluster cluster, GrowingCluster restored, SteadyWriter writer)
+      throws Exception {
+    report(
+        "start after a kill",
+        cluster,
+        writer,
+        () -> {
+          cluster.kill(1);
+          cluster.start();
+        });
+    report("join", cluster, writer, cluster::join);
+    report("concurrent index", cluster, writer, () -> createIndex(cluster.url()));
+    // This makes room, and lets the final checks cover the copy that the new node has received.
+    cluster.removeFirst();
+    Path backup = Files.createDirectory(directory.resolve("backup")).resolve("bench.db");
+    BitSet beforeBackup = writer.acknowledged();
+    report("backup", cluster, writer, () -> cluster.backUp(2, backup));
+    report("restore", cluster, writer, () -> restored.restore(backup));
+    GrowingCluster.delete(backup.getParent());
+    report("first start of the restored node", cluster, writer, restored::start);
+    return beforeBackup;
+  }
+
+  private static void report(String name, GrowingCluster cluster, SteadyWriter writer, Step step)
+      throws Exception {
+    writer.takeDisturbance();
+    long term = cluster.term();
+    double seconds = seconds(step);
+    SteadyWriter.Disturbance disturbance = writer.takeDisturbance();
+    System.out.printf(
+        "| %s | %.0f | %.1f | %d | %d | %d |%n",
+        name,
+        seconds,
+        disturbance.longestPauseNanos() / 1e9,
+        disturbance.failures(),
+        cluster.term() - term,
+        cluster.memoryMib());
+  }
+
+  private static double seconds(Step step) throws Exception {
+    long begin = System.nanoTime();
+    step.run();
+    return (System.nanoTime() - begin) / 1e9;
+  }
+
+  private static void createIndex(String url) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE INDEX CONCURRENTLY item_code ON item (code)");
+    }
+  }
+
+  private static void check(String url, long items, BitSet acknowledged) throws SQLException {
+    SteadyWriter.requireWritten(url, acknowledged);
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.setQueryTimeout(COUNT_SECONDS_MAX);
+      // The condition makes the query read the new index.
+      try (ResultSet count = statement.executeQuery("SELECT count(*) FROM item WHERE code >= 0")) {
+        if (!count.next() || count.getLong(1) != items) {
+          throw new IllegalStateException(url + " does not have its " + items + " items");
+        }
+      }
+    }
+  }
+
+  /** Writes a database in the standard mode, with one page and one random code for each item. */
+  private static void fill(Path file, long items) throws SQLException {
+    PlainFileMode.createEmpty(file, /* standardMode= */ true, Collation.C);
+    SplittableRandom random = new SplittableRandom(1);
     byte[] body = new byte[ROW_BYTES];
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA synchronous = OFF");
-      statement.execute("CREATE TABLE item(id INTEGER PRIMARY KEY, name TEXT, body BLOB)");
-      statement.execute("CREATE INDEX item_name ON item(name)");
+      statement.execute("PRAGMA journal_mode = OFF");
+      statement.execute("CREATE TABLE item(id INTEGER PRIMARY KEY, code INTEGER, body BLOB)");
       connection.setAutoCommit(false);
       try (PreparedStatement insert =
-          connection.prepareStatement("INSERT INTO item(name, body) VALUES (?, ?)")) {
-        for (long i = 0; i < (long) mib * ROWS_PER_MIB; i++) {
+          connection.prepareStatement("INSERT INTO item(code, body) VALUES (?, ?)")) {
+        for (long i = 0; i < items; i++) {
           random.nextBytes(body);
-          insert.setString(1, "item " + random.nextInt());
+          insert.setInt(1, random.nextInt(Integer.MAX_VALUE));
           insert.setBytes(2, body);
           insert.executeUpdate();
         }
       }
       connection.commit();
-    }
-  }
-
-  /** Inserts small rows continuously and records the longest pause between two inserts. */
-  private static final class Writer extends Thread {
-    private final String url;
-    private final AtomicLong longestNanos = new AtomicLong();
-    private volatile boolean ended;
-
-    Writer(String url) {
-      super("writer");
-      setDaemon(true);
-      this.url = url;
-    }
-
-    @Override
-    public void run() {
-      long last = System.nanoTime();
-      while (!ended) {
-        try (Connection connection = DriverManager.getConnection(url);
-            PreparedStatement insert =
-                connection.prepareStatement("INSERT INTO item(name) VALUES ('small')")) {
-          while (!ended) {
-            insert.executeUpdate();
-            long now = System.nanoTime();
-            longestNanos.accumulateAndGet(now - last, Math::max);
-            last = now;
-          }
-        } catch (SQLException e) {
-          System.err.println("a write failed: " + e.getMessage());
-        }
-      }
-    }
-
-    String takeLongestPause() {
-      return "%.2f s".formatted(longestNanos.getAndSet(0) / 1e9);
-    }
-
-    void end() throws InterruptedException {
-      ended = true;
-      join();
     }
   }
 }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * runs.
  */
 @Tag("slow")
+@Tag("release")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs more loopback addresses than 127.0.0.1")
 final class ContainersPageIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -39,7 +40,7 @@ final class ContainersPageIT {
 
   @BeforeEach
   void openShell() throws IOException {
-    Path home = Files.createDirectory(directory.resolve("lockstep-0.4.0"));
+    Path home = Files.createDirectory(directory.resolve("lockstep-0.5.0"));
     Files.createSymbolicLink(home.resolve("deploy"), ContainerSpec.DEPLOY);
     containers = new SimulatedContainers(directory.resolve("containers"));
     shell = new BashSession(directory, PATIENCE);

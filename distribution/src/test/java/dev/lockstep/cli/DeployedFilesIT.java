@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The files that are delivered beside the program, as the programs see them that read them. */
+/** Checks the deployment files of the distribution with the programs that read them. */
 @Tag("slow")
 final class DeployedFilesIT {
   @Test
@@ -16,7 +16,7 @@ final class DeployedFilesIT {
     check(promtool, "test", "rules", "integrations/metrics/src/test/prometheus/alerts-test.yml");
   }
 
-  /** Also in a namespace whose pods are "restricted". */
+  /** The manifest must also be accepted in a namespace with the "restricted" pod security level. */
   @Test
   void kubernetesTakesTheManifest() throws Exception {
     for (String program : new String[] {"etcd", "kube-apiserver", "kubectl"}) {
@@ -41,7 +41,10 @@ final class DeployedFilesIT {
         .contains("\n  updateStrategy: {type: OnDelete}\n");
   }
 
-  /** Its certificate may be renewed a minute later, or the clock be set. */
+  /**
+   * systemd must restart a node after other failures: a certificate may be renewed a minute later,
+   * or the clock be corrected.
+   */
   @Test
   void systemdLeavesNodesAloneOnlyWhereSettingsAreWrong() throws Exception {
     assertThat(ToolProgram.ROOT.resolve("distribution/src/main/deploy/systemd/lockstep.service"))

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * web/src/test/console}.
  */
 @Tag("slow")
+@Tag("release")
 final class DevConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String TIMEOUTS = "&loginTimeout=300s&failoverTimeout=300s";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * where "…" stands for anything. Only the driver's timeouts differ from the page.
  */
 @Tag("slow")
+@Tag("release")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs more loopback addresses than 127.0.0.1")
 final class InstallPageIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);

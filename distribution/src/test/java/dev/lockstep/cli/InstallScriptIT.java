@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class InstallScriptIT {
   private static final String INSTALL = "ssh -t db1 sudo sh db1/install.sh ";
-  private static final String ARCHIVE = "lockstep-1.tar.gz";
+  private static final String DISTRIBUTION = "lockstep-1.tar.gz";
 
   @TempDir private Path directory;
   private SimulatedMachines machines;
@@ -41,7 +41,7 @@ final class InstallScriptIT {
 
   @Test
   void onlyRootAndTheServiceCanReadSecrets() throws Exception {
-    run(0, INSTALL + ARCHIVE);
+    run(0, INSTALL + DISTRIBUTION);
 
     for (String secret : List.of("etc/lockstep/node.key", "etc/lockstep/admin-password")) {
       assertThat(Files.getPosixFilePermissions(file(secret)))
@@ -52,7 +52,7 @@ final class InstallScriptIT {
 
   @Test
   void secondRunReplacesTheCertificateAddsWhatIsMissingAndKeepsTheRest() throws Exception {
-    run(0, INSTALL + ARCHIVE);
+    run(0, INSTALL + DISTRIBUTION);
     Files.writeString(file("etc/lockstep/lockstep.properties"), "edited");
     Files.writeString(file("home/db1/node.crt"), "renewed");
     Files.delete(file("etc/systemd/system/lockstep.service"));
@@ -68,14 +68,15 @@ final class InstallScriptIT {
   @Test
   void onlyTheFirstInstallationOfTheFirstNodeAsksForAFounding() throws Exception {
     Path request = file("var/lib/lockstep/node.founding");
-    run(0, INSTALL + ARCHIVE);
+    run(0, INSTALL + DISTRIBUTION);
     assertThat(request).exists();
     Files.delete(request);
 
     run(0, INSTALL);
     run(
         0,
-        "scp -r cluster/db2 lockstep-1.tar.gz db2:; ssh -t db2 sudo sh db2/install.sh " + ARCHIVE);
+        "scp -r cluster/db2 lockstep-1.tar.gz db2:; ssh -t db2 sudo sh db2/install.sh "
+            + DISTRIBUTION);
 
     assertThat(request).doesNotExist();
     assertThat(machines.file("db2", "var/lib/lockstep")).doesNotExist();
@@ -89,7 +90,7 @@ final class InstallScriptIT {
     Files.createSymbolicLink(file("var/lib"), volume);
     String install = "ssh -t db1 sudo sh db2/install.sh ";
 
-    run(0, install + ARCHIVE);
+    run(0, install + DISTRIBUTION);
 
     assertThat(run(0, install)).doesNotContain("differs");
     assertThat(file("etc/lockstep/lockstep.properties"))
@@ -100,7 +101,7 @@ final class InstallScriptIT {
 
   @Test
   void rootFileSystemIsNoVolume() throws Exception {
-    run(0, INSTALL + ARCHIVE);
+    run(0, INSTALL + DISTRIBUTION);
 
     assertThat(file("etc/lockstep/lockstep.properties"))
         .hasSameTextualContentAs(file("home/db1/lockstep.properties"));
@@ -108,7 +109,7 @@ final class InstallScriptIT {
 
   @Test
   void anotherNodesMachineIsLeftAlone() throws Exception {
-    run(0, INSTALL + ARCHIVE);
+    run(0, INSTALL + DISTRIBUTION);
 
     assertThat(run(1, "ssh -t db1 sudo sh db2/install.sh")).contains("belongs to another node");
 
@@ -116,11 +117,11 @@ final class InstallScriptIT {
   }
 
   @Test
-  void wrongArchiveAndOldDataAreRefusedBeforeAnyChange() throws Exception {
+  void wrongDistributionAndOldDataAreRefusedBeforeAnyChange() throws Exception {
     assertThat(run(1, INSTALL)).contains("give the path of lockstep-VERSION.tar.gz");
-    assertThat(run(1, INSTALL + "db1/ca.crt")).contains("is not an archive of Lockstep");
+    assertThat(run(1, INSTALL + "db1/ca.crt")).contains("is not a distribution of Lockstep");
     Files.createDirectories(file("var/lib/lockstep/shop"));
-    assertThat(run(1, INSTALL + ARCHIVE)).contains("has the data of another node");
+    assertThat(run(1, INSTALL + DISTRIBUTION)).contains("has the data of another node");
 
     assertThat(file("etc")).isEmptyDirectory();
     assertThat(file("opt")).doesNotExist();

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.health.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
@@ -58,6 +60,22 @@ final class ManualTest {
 
     assertThat(runbooks).hasSizeGreaterThan(10);
     assertThat(broken(Path.of("../README.md"), runbooks)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void runbookOfAProblemExistsAndIsLinkedInTheListOfProblems(ProblemKind kind) {
+    Path list = Path.of("../docs/operations/MONITORING.md");
+    List<String> row =
+        ManualPage.read(list).lines().stream()
+            .filter(line -> line.startsWith("| `" + kind.id() + "` |"))
+            .toList();
+
+    assertThat(broken(Path.of("../README.md"), List.of(kind.runbook()))).isEmpty();
+    assertThat(new ManualPage(list, row).links())
+        .map(link -> link.startsWith("#") ? list.getFileName() + link : link)
+        .map(link -> list.resolveSibling(link).normalize())
+        .contains(Path.of("..", kind.runbook()));
   }
 
   /** Returns the links that lead to no file or heading if they stand on this page. */

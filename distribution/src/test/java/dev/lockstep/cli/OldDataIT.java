@@ -32,7 +32,7 @@ final class OldDataIT {
   private static final Path OLD_DATA = Path.of("../raft-server/src/test/resources");
   private static final String COUNT = "SELECT count(*) FROM note";
 
-  /** Of the data of format 2. Its rows have random numbers, which a replay must find again. */
+  /** A checksum of the data of format 2, whose random numbers a replay must reproduce. */
   private static final String CHECKSUM = "SELECT count(*) || ' ' || sum(chance % 1000) FROM note";
 
   private static final String CHECKSUM_OF_FORMAT_2 = "100 -9906";

@@ -70,7 +70,7 @@ final class ProgramIT {
     }
   }
 
-  /** They are found by name when the program runs. */
+  /** The AWS SDK loads these libraries by name at run time. */
   @Test
   void archiveHasWhatProfilesOfAmazonNeed() throws Exception {
     try (Stream<Path> libraries = Files.list(installation.home().resolve("lib"))) {
@@ -274,7 +274,7 @@ final class ProgramIT {
         installation.program().toString());
   }
 
-  /** A home of a Java that only tells this version. */
+  /** Returns the home of a fake Java that only prints this version. */
   private static Path java(String version) throws IOException {
     Path home = Files.createDirectory(directory.resolve("java-" + version));
     Path program = Files.createDirectory(home.resolve("bin")).resolve("java");

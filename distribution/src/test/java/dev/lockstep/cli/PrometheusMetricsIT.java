@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node's work comes to in its metrics. */
+/** How a node's work shows in its Prometheus metrics. */
 @Tag("slow")
 final class PrometheusMetricsIT {
   @TempDir Path data;
@@ -72,7 +72,7 @@ final class PrometheusMetricsIT {
     assertThat(sample(metrics, "lockstep_request_seconds_count{kind=\"step\"}")).isOne();
     assertThat(sample(metrics, "lockstep_request_seconds_count{kind=\"commit\"}")).isOne();
     assertThat(sample(metrics, "lockstep_requests_failed_total{sqlstate=\"42703\"}")).isOne();
-    // Beside the two writes the session and the transaction.
+    // Four entries: the two writes, the opening of the session, and the transaction.
     assertThat(sample(metrics, "lockstep_write_consensus_seconds_count"))
         .isGreaterThanOrEqualTo(4)
         .isEqualTo(sample(metrics, "lockstep_write_apply_seconds_count"));

@@ -59,7 +59,7 @@ final class ResetClockIT {
       open.setAutoCommit(false);
       assertThat(yearNow(open)).isGreaterThan(YEAR + 1);
 
-      // A cluster needs a moment until it uses what is new.
+      // The command is refused until the new cluster has agreed on the log format.
       await().atMost(PATIENCE).until(() -> run("reset-clock", address).startsWith("0"));
 
       assertThat(yearNow(other)).isBetween(YEAR, YEAR + 1);
@@ -95,7 +95,7 @@ final class ResetClockIT {
     return DriverManager.getConnection("jdbc:lockstep://" + address + "/shop");
   }
 
-  /** As a write has it. */
+  /** Returns the current year as a write sees it. */
   private static int yearNow(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE IF NOT EXISTS t(at TEXT)");
@@ -109,7 +109,7 @@ final class ResetClockIT {
     }
   }
 
-  /** Exit code, and all that a command says. */
+  /** Returns the command's exit code and its output. */
   private static String run(String... args) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);

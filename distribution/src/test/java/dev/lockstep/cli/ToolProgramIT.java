@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ToolProgramIT {
   @TempDir private Path directory;
 
-  /** Whoever only runs the tests has not asked for some hundred MB of programs. */
+  /** Running the tests must not download hundreds of megabytes of programs. */
   @Test
   void programThatIsNotThereIsNotInstalledByTheTests() throws Exception {
     Path cache = directory.resolve("cache");

@@ -38,9 +38,9 @@ final class LongDumpTest {
   private long steps(String piece, int times) throws Exception {
     Path file = directory.resolve("long.sql");
     Files.writeString(file, piece.repeat(times));
-    Object dump = CLASSES.make("cli.importer.script.DumpFile", file, StandardCharsets.UTF_8, null);
+    Object dump = CLASSES.make("importer.script.DumpFile", file, StandardCharsets.UTF_8, null);
     Steps.begin(Long.MAX_VALUE);
-    CLASSES.call("cli.importer.script.DumpPlan", "of", dump, 1L, Map.of("t", "t"));
+    CLASSES.call("importer.script.DumpPlan", "of", dump, 1L, Map.of("t", "t"));
     return Steps.end();
   }
 }

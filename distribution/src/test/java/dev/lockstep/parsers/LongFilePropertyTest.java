@@ -82,7 +82,7 @@ final class LongFilePropertyTest {
 
   @Property(tries = TRIES)
   void commaSeparatedValues(@ForAll("tables") RepeatedText text) throws Exception {
-    check(text, csv -> CLASSES.call("cli.importer.csv.WholeFile", "csv", holding(csv)));
+    check(text, csv -> CLASSES.call("importer.csv.WholeFile", "csv", holding(csv)));
   }
 
   @Provide
@@ -94,7 +94,7 @@ final class LongFilePropertyTest {
 
   @Property(tries = TRIES)
   void numbersDatesAndTruthValues(@ForAll("cells") RepeatedText text) throws Exception {
-    check(text, cell -> CLASSES.call("cli.importer.csv.WholeFile", "cell", cell));
+    check(text, cell -> CLASSES.call("importer.csv.WholeFile", "cell", cell));
   }
 
   @Provide

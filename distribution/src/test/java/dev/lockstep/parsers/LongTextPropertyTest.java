@@ -15,7 +15,7 @@ import net.jqwik.api.Tag;
 
 /**
  * A text that is ten times as long costs each parser at most twelve times the steps, whatever is
- * repeated in it: nobody holds up a thread of the application or of a node with one.
+ * repeated in it. So no long text can block a thread of the application or of a node.
  */
 @Tag("slow")
 final class LongTextPropertyTest {
@@ -80,7 +80,7 @@ final class LongTextPropertyTest {
     check(text, sql -> CLASSES.call("sql.syntax.text.StatementSplitter", "split", sql));
   }
 
-  /** What a node looks at before SQLite sees the text. */
+  /** Covers the checks that a node runs before SQLite sees the text. */
   @Property(tries = TRIES)
   void rulesOfDefinitions(@ForAll("statements") RepeatedText text) throws Exception {
     RepeatedText definition =
@@ -108,7 +108,7 @@ final class LongTextPropertyTest {
     check(text, sql -> CLASSES.call("jdbc.text.Escapes", "replacedIn", sql, context));
   }
 
-  /** What a node reads of a statement to find types. */
+  /** Covers the code that reads a statement for type inference. */
   @Property(tries = TRIES)
   void otherReadersOfStatements(@ForAll("statements") RepeatedText text) throws Exception {
     check(text, sql -> CLASSES.call("sql.pipeline.inference.NumberedText", "of", sql));

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.metadata.TableName;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -10,7 +11,8 @@ import java.util.Locale;
  * @param position the place in the feed, the same on every node. Positions are consecutive
  * @param transaction identifies the transaction, whose changes are adjacent in the feed
  * @param time when the transaction began, so a later change may have an earlier time
- * @param table the name of the changed table
+ * @param table the changed table, by the name under which SQLite stores it. Outside {@code public},
+ *     that includes the schema: see {@link #schemaName} and {@link #tableName}
  * @param operation what happened
  * @param oldRow the row before an update or a delete, otherwise null
  * @param newRow the row after an insert or an update, or the definition for {@link
@@ -43,13 +45,26 @@ public record Change(
     this(position, transaction, time, table, operation, oldRow, newRow, endsTransaction, false);
   }
 
+  /** Returns the schema of the changed table. */
+  public String schemaName() {
+    return TableName.ofStored(table).schema();
+  }
+
+  /** Returns the name of the changed table, without its schema. */
+  public String tableName() {
+    return TableName.ofStored(table).name();
+  }
+
   /**
    * Returns one line of JSON with the feed's columns and {@code ends_tx}. The position and the
    * transaction are strings, because many JSON parsers round integers of 64 bits.
    */
   public String toJson() {
     return ("{\"position\":\"" + position + "\",\"tx\":\"" + transaction)
-        + ("\",\"time\":\"" + time + "\",\"table_name\":\"" + escaped(table))
+        + ("\",\"time\":\""
+            + time
+            + "\",\"table_name\":\""
+            + escaped(TableName.ofStored(table).toString()))
         + ("\",\"op\":\"" + operation.name().toLowerCase(Locale.ROOT))
         + ("\",\"old_row\":" + oldRow + ",\"new_row\":" + newRow)
         + (copied ? ",\"copied\":true" : "")

@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.metadata.TableName;
 import dev.lockstep.jdbc.text.SqlText;
 import dev.lockstep.jdbc.value.Moment;
 import dev.lockstep.jdbc.value.MomentFormat;
@@ -88,7 +89,7 @@ public final class ChangeFeed implements AutoCloseable {
         connection.prepareStatement(
             "SELECT t.value FROM lockstep.feeds f, json_each(f.tables) t"
                 + " WHERE f.name = ? COLLATE NOCASE")) {
-      statement.setString(1, feed);
+      statement.setString(1, stored(connection, feed));
       List<String> tables = new ArrayList<>();
       try (ResultSet names = statement.executeQuery()) {
         while (names.next()) {
@@ -104,7 +105,10 @@ public final class ChangeFeed implements AutoCloseable {
     // Only the position is needed. Selecting the other feed columns makes the query fail on an
     // ordinary table that happens to have a column named "position".
     String sql =
-        "SELECT position, tx, table_name, op FROM " + quoted(feed) + " ORDER BY position " + order;
+        "SELECT position, tx, table_name, op FROM "
+            + quoted(connection, feed)
+            + " ORDER BY position "
+            + order;
     try (PreparedStatement statement = connection.prepareStatement(sql + " LIMIT 1");
         ResultSet row = statement.executeQuery()) {
       if (!row.next()) {
@@ -121,11 +125,28 @@ public final class ChangeFeed implements AutoCloseable {
         name + " is not a feed: name one from lockstep.feeds, or use CREATE FEED", cause);
   }
 
-  private static String quoted(String feed) throws SQLException {
+  /** Returns the feed's name for SQL, which does not depend on the search path. */
+  private static String quoted(Connection connection, String feed) throws SQLException {
+    return "main." + SqlText.quotedName(stored(connection, feed));
+  }
+
+  /** Returns the stored name for {@code schema.feed}, unless a feed has the dot in its own name. */
+  private static String stored(Connection connection, String feed) throws SQLException {
     if (feed == null) {
       throw DriverSqlState.INVALID_ARGUMENT.exception("the feed's name is null");
     }
-    return SqlText.quotedName(feed);
+    int dot = feed.indexOf('.');
+    if (dot <= 0) {
+      return feed;
+    }
+    String qualified = new TableName(feed.substring(0, dot), feed.substring(dot + 1)).stored();
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT 1 FROM lockstep.feeds WHERE name = ? COLLATE NOCASE")) {
+      query.setString(1, feed);
+      try (ResultSet row = query.executeQuery()) {
+        return row.next() ? feed : qualified;
+      }
+    }
   }
 
   /**
@@ -144,7 +165,7 @@ public final class ChangeFeed implements AutoCloseable {
         new LongPoll(
             connection,
             "SELECT * FROM "
-                + quoted(feed)
+                + quoted(connection, feed)
                 + " WHERE position > ? ORDER BY position LIMIT ? WAIT ? MILLISECONDS");
     try {
       long start = startPosition(connection, feed);
@@ -168,7 +189,8 @@ public final class ChangeFeed implements AutoCloseable {
     if (position <= endPosition(connection, feed)) {
       return;
     }
-    String sql = "SELECT 1 FROM " + quoted(feed) + " WHERE position >= " + position + " LIMIT 1";
+    String sql =
+        "SELECT 1 FROM " + quoted(connection, feed) + " WHERE position >= " + position + " LIMIT 1";
     RowBatch found = connection.unwrap(LockstepConnection.class).client().queryLeader(sql);
     if (found.rowCount() == 0) {
       throw new ChangesMissedException(

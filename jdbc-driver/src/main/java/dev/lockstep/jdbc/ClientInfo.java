@@ -43,6 +43,8 @@ final class ClientInfo {
         connection.client().describe("", 0, connection.isReadOnlyMode());
       }
       return connection.isStandardMode() ? "standard" : "sqlite";
+    } else if (ConnectionProperty.REAL_SCHEMAS.name().equals(name)) {
+      return String.valueOf(connection.transactions().hasRealSchemas());
     }
     return ConnectionProperty.TIME_ZONE.name().equals(name)
         ? connection.moments().zone().getId()

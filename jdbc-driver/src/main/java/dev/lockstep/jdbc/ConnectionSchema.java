@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,8 +9,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The name by which a connection with {@code dialect=postgresql} calls the database's only schema.
- * Besides {@code public}, the schema may have one name that a migration has given it.
+ * The schema of a connection. With real schemas, it follows from the search path. Otherwise it is
+ * {@code public}, or the second name that a migration has given to that.
  */
 final class ConnectionSchema {
   private static final String PUBLIC = "public";
@@ -24,6 +25,9 @@ final class ConnectionSchema {
 
   /** Takes the first schema of a search path such as {@code "$user", app, public}. */
   void establish(String searchPath) throws SQLException {
+    if (isReal()) {
+      return;
+    }
     set(
         Arrays.stream(searchPath.split(",", -1))
             .map(ConnectionSchema::unquoted)
@@ -40,22 +44,55 @@ final class ConnectionSchema {
         : text.toLowerCase(Locale.ROOT);
   }
 
-  String name() {
-    return name;
+  private boolean isReal() {
+    return connection.transactions().hasRealSchemas();
+  }
+
+  /** Returns null if no schema of the search path exists. */
+  String name() throws SQLException {
+    return isReal() ? current() : name;
+  }
+
+  private String current() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT current_schema()")) {
+      return row.next() ? row.getString(1) : null;
+    }
+  }
+
+  void set(String schema) throws SQLException {
+    if (isReal()) {
+      execute(
+          "SET search_path TO "
+              + (schema == null ? "DEFAULT" : "'" + schema.replace("'", "''") + "'"));
+    } else {
+      setSecondName(schema);
+    }
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 
   /**
    * Gives the schema of an empty database this name. The node refuses a new name for any other
    * database, whose tables may be those of another application.
    */
-  void set(String schema) throws SQLException {
+  private void setSecondName(String schema) throws SQLException {
     if (schema == null || schema.isEmpty()) {
       name = initial;
       return;
     }
-    if (!schema.equals(PUBLIC) && !schema.equals(name) && !exists(schema)) {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute("CREATE SCHEMA IF NOT EXISTS \"" + schema.replace("\"", "\"\"") + '"');
+    if (!schema.equals(PUBLIC) && !schema.equals(name)) {
+      if (!exists(schema)) {
+        execute("CREATE SCHEMA IF NOT EXISTS \"" + schema.replace("\"", "\"\"") + '"');
+      } else if (!schema.equalsIgnoreCase(current())) {
+        throw DriverSqlState.NOT_SUPPORTED.exception(
+            "changing to the schema "
+                + schema
+                + " needs dialect=postgresql15, or realSchemas=true");
       }
     }
     name = schema;

@@ -11,7 +11,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Converts JDBC's three ways to request generated keys: by flag, column index or column name. */
 final class KeyRequests {
@@ -36,7 +38,7 @@ final class KeyRequests {
     if (columnIndexes == null || columnIndexes.length == 0) {
       return GeneratedKeys.NONE;
     }
-    String table = insertedTable(sql);
+    Target table = insertedTable(sql);
     if (table == null) {
       // The statement is not an INSERT, so the column indexes do not matter: no keys will be
       // returned.
@@ -51,7 +53,7 @@ final class KeyRequests {
     for (int index : columnIndexes) {
       if (index < 1 || index > columns.size()) {
         throw DriverSqlState.INDEX_OUT_OF_RANGE.exception(
-            "column " + index + " of " + columns.size() + " of table " + table);
+            "column " + index + " of " + columns.size() + " of table " + table.name());
       }
       names.add(columns.get(index - 1));
     }
@@ -62,31 +64,49 @@ final class KeyRequests {
    * Returns a table's column names. Inside a transaction, a query of the catalog would be run again
    * by every replica, so the leader is asked to describe {@code SELECT *} instead where possible.
    */
-  private static List<String> columnsOf(LockstepConnection connection, String table)
+  private static List<String> columnsOf(LockstepConnection connection, Target table)
       throws SQLException {
-    Described all =
-        connection.client().describeInTransaction("SELECT * FROM " + SqlText.quotedName(table));
+    String query = "SELECT * FROM " + table.written();
+    Described all = connection.client().describeInTransaction(query);
     if (all != null) {
-      return all.columns().stream().map(each -> each.column().label()).toList();
+      return labelsOf(all);
     }
     DatabaseMetaData metaData = connection.getMetaData();
+    String pattern = escaped(table.name(), metaData.getSearchStringEscape());
     List<String> columns = new ArrayList<>();
-    try (ResultSet rows =
-        metaData.getColumns(null, null, escaped(table, metaData.getSearchStringEscape()), "%")) {
+    Set<String> schemas = new HashSet<>();
+    try (ResultSet rows = metaData.getColumns(null, null, pattern, "%")) {
       while (rows.next()) {
         columns.add(rows.getString("COLUMN_NAME"));
+        schemas.add(rows.getString("TABLE_SCHEM"));
       }
     }
-    return columns;
+    // Only a node knows which of several tables a name means.
+    return schemas.size() > 1
+        ? labelsOf(connection.client().describe(query, 0, connection.isReadOnlyMode()))
+        : columns;
   }
 
-  /** Returns the table name after the keyword INTO, or null if there is none. */
-  private static String insertedTable(String sql) {
+  private static List<String> labelsOf(Described query) {
+    return query.columns().stream().map(each -> each.column().label()).toList();
+  }
+
+  /**
+   * The table of an INSERT.
+   *
+   * @param written its name for SQL, with the statement's schema if it has one
+   */
+  private record Target(String name, String written) {}
+
+  /** Returns the table after the keyword INTO, or null if there is none. */
+  private static Target insertedTable(String sql) {
     List<DriverSqlToken> tokens = sql == null ? List.of() : DriverSqlToken.of(sql);
     for (int i = 0; i + 1 < tokens.size(); i++) {
       if (tokens.get(i).is("INTO")) {
         boolean qualified = i + 3 < tokens.size() && tokens.get(i + 2).is(".");
-        return tokens.get(qualified ? i + 3 : i + 1).text();
+        String name = tokens.get(qualified ? i + 3 : i + 1).text();
+        String schema = qualified ? SqlText.quotedName(tokens.get(i + 1).text()) + "." : "";
+        return new Target(name, schema + SqlText.quotedName(name));
       }
     }
     return null;

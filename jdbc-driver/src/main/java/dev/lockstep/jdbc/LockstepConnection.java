@@ -36,6 +36,7 @@ import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -58,6 +59,11 @@ final class LockstepConnection extends UnsupportedConnection
   private final LazySideConnection side = new LazySideConnection(this);
   private final ConnectionSchema schema = new ConnectionSchema(this);
   private final ClientInfo clientInfo;
+  private final Map<String, Class<?>> dataTypes = new HashMap<>();
+  private int defaultFetchSize;
+
+  /** The connection as pgjdbc's {@code PGConnection}; null until the application asks for it. */
+  private volatile Object pgConnection;
 
   LockstepConnection(ConnectionSettings settings, ClusterClient client) {
     this.settings = settings;
@@ -67,6 +73,7 @@ final class LockstepConnection extends UnsupportedConnection
     this.transactions =
         new SessionTransactions(settings, client, warnings, savepoints::transactionEnded);
     this.clientInfo = new ClientInfo(this);
+    this.defaultFetchSize = settings.get(ConnectionProperty.DEFAULT_ROW_FETCH_SIZE);
     for (String ignored : settings.warnings()) {
       warn(new SQLWarning(ignored, DriverSqlState.WARNING_IGNORED.code()));
     }
@@ -118,6 +125,7 @@ final class LockstepConnection extends UnsupportedConnection
     transactions.reset();
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
+    defaultFetchSize = settings.get(ConnectionProperty.DEFAULT_ROW_FETCH_SIZE);
     schema.reset();
     clearWarnings();
   }
@@ -160,7 +168,16 @@ final class LockstepConnection extends UnsupportedConnection
   }
 
   int defaultFetchSize() {
-    return settings.get(ConnectionProperty.DEFAULT_ROW_FETCH_SIZE);
+    return defaultFetchSize;
+  }
+
+  void setDefaultFetchSize(int rows) throws SQLException {
+    defaultFetchSize = LockstepStatement.nonNegative(rows, "fetch size");
+  }
+
+  @Override
+  public Map<String, Class<?>> dataTypes() {
+    return dataTypes;
   }
 
   boolean isReadOnlyMode() {
@@ -469,14 +486,14 @@ final class LockstepConnection extends UnsupportedConnection
   @Override
   public String getSchema() throws SQLException {
     checkOpen();
-    return hasPostgresCatalog() ? schema.name() : SCHEMA;
+    return hasPostgresCatalog() || transactions.hasRealSchemas() ? schema.name() : SCHEMA;
   }
 
   @Override
   public void setSchema(String name) throws SQLException {
     checkOpen();
     boolean isSynonym = "public".equalsIgnoreCase(name) && isStandardMode();
-    if (hasPostgresCatalog()) {
+    if (hasPostgresCatalog() || transactions.hasRealSchemas()) {
       schema.set(name);
     } else if (name != null && !name.isEmpty() && !name.equalsIgnoreCase(SCHEMA) && !isSynonym) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
@@ -578,6 +595,8 @@ final class LockstepConnection extends UnsupportedConnection
       return type.cast(client.replica());
     } else if (type == SideConnection.class) {
       return type.cast(side);
+    } else if (PgConnectionAdapter.implementsType(type)) {
+      return asPgConnection(type);
     }
     return type == RawConnection.class
         ? type.cast(new LockstepRawConnection(this))
@@ -589,7 +608,19 @@ final class LockstepConnection extends UnsupportedConnection
     return type == RawConnection.class
         || type == SideConnection.class
         || isReplica(type)
+        || (PgConnectionAdapter.implementsType(type)
+            && settings.get(ConnectionProperty.PG_CONNECTION))
         || SelfWrapper.super.isWrapperFor(type);
+  }
+
+  private <T> T asPgConnection(Class<T> type) throws SQLException {
+    if (!isWrapperFor(type)) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "the connection is a PGConnection only with dialect=postgresql15 or pgConnection=true");
+    } else if (!type.isInstance(pgConnection)) {
+      pgConnection = PgConnectionAdapter.of(this, type);
+    }
+    return type.cast(pgConnection);
   }
 
   private boolean isReplica(Class<?> type) {

@@ -11,6 +11,7 @@ import dev.lockstep.jdbc.result.LockstepResultSetMetaData;
 import dev.lockstep.jdbc.text.ArgumentCasts;
 import dev.lockstep.jdbc.text.ParameterUses;
 import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.jdbc.text.StatementTexts;
 import dev.lockstep.jdbc.value.BoundTypes;
 import dev.lockstep.jdbc.value.DependentValue;
 import dev.lockstep.jdbc.value.LongDecimal;
@@ -400,10 +401,20 @@ class LockstepPreparedStatement extends ParameterSetters {
   private Described description() throws SQLException {
     checkOpen();
     if (description == null) {
-      description =
-          lockstepConnection().client().describe(sql, 0, lockstepConnection().isReadOnlyMode());
+      Described first = describe(0);
+      List<ValueInfo> parameters = new ArrayList<>(first.parameters());
+      int statements = StatementTexts.of(sql).size();
+      for (int i = 1; i < statements && parameters.size() < values.length; i++) {
+        parameters.addAll(describe(i).parameters());
+      }
+      description = new Described(first.writes(), parameters, first.columns());
     }
     return description;
+  }
+
+  private Described describe(int statement) throws SQLException {
+    LockstepConnection connection = lockstepConnection();
+    return connection.client().describe(sql, statement, connection.isReadOnlyMode());
   }
 
   @Override

@@ -657,7 +657,7 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
     return (int) Math.min(count, Integer.MAX_VALUE);
   }
 
-  private static int nonNegative(int value, String what) throws SQLException {
+  static int nonNegative(int value, String what) throws SQLException {
     if (value < 0) {
       throw DriverSqlState.INVALID_ARGUMENT.exception("negative " + what + " " + value);
     }

@@ -22,6 +22,7 @@ import java.sql.Date;
 import java.sql.NClob;
 import java.sql.SQLException;
 import java.sql.SQLType;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -195,8 +196,9 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
             ? TypedParameters.of(value, moments())
             : Parameters.of(value, moments()),
         value == null ? null : value.getClass());
-    if (value instanceof Array array) {
-      setType(index, BoundTypes.of(array));
+    BoundType named = BoundTypes.namedBy(value);
+    if (named != null) {
+      setType(index, named);
     }
   }
 
@@ -213,8 +215,9 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
             ? TypedParameters.of(value, jdbcType, scale, moments())
             : Parameters.of(value, jdbcType, scale, moments()),
         ArgumentCasts.classOf(jdbcType));
-    if (value instanceof Array array) {
-      setType(index, BoundTypes.of(array));
+    BoundType named = BoundTypes.namedBy(value);
+    if (named != null) {
+      setType(index, named);
     } else if (value != null && (jdbcType == Types.OTHER || jdbcType == Types.ARRAY)) {
       setTypeOf(index, value.getClass());
     }
@@ -234,6 +237,11 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
   public void setArray(int index, Array value) throws SQLException {
     LockstepArray.requireStandardMode(lockstepConnection().isStandardMode());
     setObject(index, value);
+  }
+
+  @Override
+  public void setSQLXML(int index, SQLXML value) throws SQLException {
+    setString(index, value == null ? null : value.getString());
   }
 
   @Override

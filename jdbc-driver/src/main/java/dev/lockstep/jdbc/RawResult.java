@@ -104,7 +104,7 @@ public final class RawResult implements AutoCloseable {
     return kind == Kind.ARRAY
         ? PostgresText.ofArray(cell, zone, connection.moments())
         : new FieldSize(0, connection.isStandardMode())
-            .fit(PostgresText.of(cell, kind, zone), cell.type());
+            .fit(PostgresText.of(cell, layout.postgresType(index), zone), cell.type());
   }
 
   /** Returns the size in bytes of the batch of rows that the driver currently buffers. */

@@ -7,7 +7,6 @@ import java.sql.Ref;
 import java.sql.ResultSet;
 import java.sql.RowId;
 import java.sql.SQLException;
-import java.sql.SQLXML;
 
 /** The methods that a prepared statement refuses: for types that SQLite lacks, and with SQL. */
 abstract class UnsupportedPreparedStatement extends LockstepStatement implements PreparedStatement {
@@ -23,11 +22,6 @@ abstract class UnsupportedPreparedStatement extends LockstepStatement implements
   @Override
   public void setRowId(int index, RowId value) throws SQLException {
     throw DriverSqlState.NOT_SUPPORTED.exception(UnsupportedResultSet.ROW_IDS);
-  }
-
-  @Override
-  public void setSQLXML(int index, SQLXML value) throws SQLException {
-    throw unsupported("setSQLXML");
   }
 
   private static SQLException unsupported(String method) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DateTimeFormatTest {
   private static final TimeZone ZONE = TimeZone.getDefault();
 
-  /** Also of the years about 1970, whose milliseconds look like seconds. */
+  /** Includes times around 1970, whose epoch milliseconds could be mistaken for seconds. */
   private static final List<java.util.Date> VALUES =
       List.of(
           Timestamp.from(Instant.parse("2026-01-31T10:20:30.123Z")),
@@ -60,7 +60,9 @@ final class DateTimeFormatTest {
     return settings.momentFormat();
   }
 
-  /** In milliseconds and Julian days within one millisecond, which is their unit. */
+  /**
+   * A value that is read back may differ by the format's precision, which the last column gives.
+   */
   @ParameterizedTest
   @CsvSource({
     "date_class=INTEGER, dateTimeFormat=epochMillis, 1",
@@ -94,7 +96,7 @@ final class DateTimeFormatTest {
               .as("%s in %s", value, theirs)
               .isBetween(-unitMillis, unitMillis);
         }
-        // Seconds before 1970 are cut downwards here, as all others are, and upwards there.
+        // This driver rounds all times down to seconds; sqlite-jdbc rounds those before 1970 up.
         if (value.getTime() >= 0 || unitMillis < 1000) {
           StoredRow.fillWith(connection, Parameters.of(value, format));
           assertThat(StoredRow.values(connection)).as("%s", value).isEqualTo(stored);
@@ -124,7 +126,7 @@ final class DateTimeFormatTest {
     }
   }
 
-  /** The classes of java.time have no other form than those of java.sql. */
+  /** The classes of java.time are stored in the same form as those of java.sql. */
   @ParameterizedTest
   @ValueSource(
       strings = {

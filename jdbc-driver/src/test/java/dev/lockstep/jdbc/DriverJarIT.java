@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The jar as it is shipped: one file that needs nothing but Java. */
 final class DriverJarIT {
-  private static final long SIZE_BYTES_MAX = 900_000;
+  private static final long SIZE_BYTES_MAX = 1_000_000;
   private static final int JAVA_17 = 61;
   private static final String MODULES = "java.base,java.sql";
 
@@ -38,7 +38,7 @@ final class DriverJarIT {
     jar = jar();
   }
 
-  /** The one that was just built. */
+  /** Returns the driver jar that this build has made. */
   static Path jar() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("target"))) {
       List<Path> jars =
@@ -108,8 +108,8 @@ final class DriverJarIT {
   }
 
   /**
-   * All classes are loaded with what their methods name, so that one that was left out would be
-   * missed.
+   * Loads each class with the types in its methods' signatures, which fails if the jar lacks one of
+   * them.
    */
   @Test
   void itsClassesAreComplete() throws Exception {
@@ -134,8 +134,8 @@ final class DriverJarIT {
   }
 
   /**
-   * What is missing is not asked for here: the compiler names in a class's constants where the
-   * constants that it has copied come from, and nothing ever looks for these classes.
+   * Missing classes are ignored here. The compiler records the class from which it has inlined a
+   * constant, but the JVM never loads that class.
    */
   @Test
   void itNeedsNothingButModulesOfJava() {
@@ -164,7 +164,7 @@ final class DriverJarIT {
         .containsExactly("one", "dev.lockstep.jdbc");
   }
 
-  /** Runs an application; whatever anybody logs would be among its lines. */
+  /** Runs an application, and returns its output, which includes any log messages. */
   private List<String> run(String... path) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

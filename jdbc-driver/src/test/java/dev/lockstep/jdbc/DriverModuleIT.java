@@ -64,7 +64,7 @@ final class DriverModuleIT {
         .containsExactly("one", "one", "false");
   }
 
-  /** Which an automatic module cannot be. */
+  /** jlink would refuse an automatic module. */
   @Test
   void itIsLinkedIntoTheImageOfAnApplication() throws Exception {
     Path image = directory.resolve("image");

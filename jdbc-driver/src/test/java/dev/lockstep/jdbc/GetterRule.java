@@ -16,7 +16,7 @@ import java.util.Set;
  * comparison.
  */
 enum GetterRule {
-  /** A number or boolean is asked of a text or blob that is none: 22018, not 0. */
+  /** A number or boolean is requested from a text or blob that holds none: 22018, not 0. */
   NOT_A_NUMBER(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
@@ -115,7 +115,7 @@ enum GetterRule {
           && it.ours.kind().equals("null");
     }
   },
-  /** What sqlite-jdbc does not support is what the nearest getter gives. */
+  /** A getter that sqlite-jdbc does not support returns what the most similar getter does. */
   MORE_GETTERS(SqliteJdbcDifference.MORE_METHODS) {
     private static final Map<String, String> NEAREST =
         Map.of(
@@ -124,6 +124,7 @@ enum GetterRule {
             "getBlob", "getBytes",
             "getObject/Map", "getObject",
             "getURL", "getString",
+            "getSQLXML", "getString",
             "getBigDecimal/scale", "getBigDecimal");
 
     @Override
@@ -236,7 +237,7 @@ enum GetterRule {
       return it.getter.equals("getDate/Calendar") && it.ours.kind().equals("Date");
     }
   },
-  /** A date is asked of the empty text or blob, or of a number beyond all dates: 22007. */
+  /** A date is requested from an empty text or blob, or from a number beyond all dates: 22007. */
   NOT_A_DATE(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
@@ -257,7 +258,7 @@ enum GetterRule {
     this.difference = difference;
   }
 
-  /** What the documentation says about it. */
+  /** Returns the documented difference that this rule belongs to. */
   SqliteJdbcDifference difference() {
     return difference;
   }
@@ -303,7 +304,7 @@ enum GetterRule {
       this.column = column;
     }
 
-    /** What another getter of this driver says of the same value. */
+    /** Returns the outcome of another getter of this driver for the same value. */
     Outcome outcomeOf(String other) {
       return GetterCall.BY_NAME.get(other).byNumber(row, column);
     }

@@ -144,7 +144,7 @@ final class GettersComparedTest {
       Set<String> unlisted,
       Set<GetterRule> used)
       throws SQLException {
-    // A row of its own: sqlite-jdbc's answers depend on what the column was read as before.
+    // Query anew for each getter: sqlite-jdbc's answers depend on how a column was read before.
     try (Statement statement = connection.createStatement();
         ResultSet theirs = statement.executeQuery("SELECT * FROM t")) {
       theirs.next();
@@ -174,7 +174,7 @@ final class GettersComparedTest {
     try {
       return rule.covers(difference);
     } catch (NumberFormatException e) {
-      // The answers are not of the kind that the rule is about.
+      // The rule compares numbers, and these answers are not numbers.
       return false;
     }
   }

@@ -36,7 +36,9 @@ import org.junit.jupiter.api.Test;
 
 /** What each getter makes of each kind of value. */
 final class GettersTest {
-  /** A result of one row on which it stands; the columns are called c1, c2 and so on. */
+  /**
+   * Returns a result that is positioned on its only row. The columns are named c1, c2 and so on.
+   */
   private static ResultSet row(String declaredType, Object... values) throws SQLException {
     List<Column> columns = new ArrayList<>();
     for (int i = 1; i <= values.length; i++) {

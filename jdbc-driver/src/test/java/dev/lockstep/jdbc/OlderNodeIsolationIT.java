@@ -69,7 +69,7 @@ final class OlderNodeIsolationIT {
 
       assertThat(cluster.applied()).containsExactly("INSERT 1");
       assertThat(cluster.received(Resume.class).get(0))
-          .returns(1_234L, Resume::clockMillis)
+          .returns(1_234L, Resume::clock)
           .returns(List.of(), Resume::steps);
     }
   }

@@ -6,13 +6,14 @@ import java.io.StringWriter;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.SQLException;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.HexFormat;
 import java.util.concurrent.Callable;
 
 /**
- * What a call came to, in a form that can be compared: the value with its class, or the error.
+ * The outcome of a call in a comparable form: the value with its class, or the error.
  *
  * @param kind simple name of the value's class, {@code null}, or for an error {@code !} and the
  *     SQLSTATE, or else the exception's class
@@ -42,6 +43,9 @@ record Outcome(String kind, String text) {
     }
     if (value instanceof Clob clob) {
       return new Outcome("Clob", text(clob.getCharacterStream()));
+    }
+    if (value instanceof SQLXML xml) {
+      return new Outcome("SQLXML", xml.getString());
     }
     if (value instanceof InputStream stream) {
       return new Outcome("InputStream", HexFormat.of().formatHex(stream.readAllBytes()));

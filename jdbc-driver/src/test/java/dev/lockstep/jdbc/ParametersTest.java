@@ -190,7 +190,7 @@ final class ParametersTest {
 
   @Test
   void aTextOfBlanksOrDigitsCostsNoMoreThanItsLength() {
-    // With time that grows by the square, or the cube, this would take hours.
+    // A parser with quadratic or cubic running time would take hours for these texts.
     String blanks = " ".repeat(1_000_000);
     String digits = "9".repeat(10_000_000);
     for (String text : new String[] {blanks + "x", "2026-01-31" + blanks + "x", digits}) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What pools and containers get of the data source. */
+/** The data source as connection pools and containers use it. */
 final class PooledConnectionIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

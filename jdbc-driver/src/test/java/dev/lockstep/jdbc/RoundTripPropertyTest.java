@@ -46,7 +46,10 @@ import net.jqwik.api.constraints.Scale;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
-/** What is set comes back by the fitting getter, through SQLite's columns of the fitting types. */
+/**
+ * A value that is set is read back unchanged by the matching getter, through SQLite columns of
+ * suitable types.
+ */
 final class RoundTripPropertyTest {
   private static final long YEAR_1 = -62_135_596_800L;
   private static final long YEAR_10000 = 253_402_300_800L;
@@ -63,7 +66,7 @@ final class RoundTripPropertyTest {
     connection.close();
   }
 
-  /** The row after a value was set as the driver does it. */
+  /** Stores a value as the driver binds it, and returns the resulting row. */
   private static ResultSet row(Object value, MomentFormat moments) throws SQLException {
     return sent(Parameters.of(value, moments), moments);
   }
@@ -128,7 +131,10 @@ final class RoundTripPropertyTest {
     assertComesBack(BigDecimal.valueOf(unscaled, 2), BigDecimal.class, UTC, "DECIMAL(10,2)");
   }
 
-  /** As numbers where these are exact; as texts, if asked for, in columns for texts. */
+  /**
+   * Decimals are stored as numbers where that is exact. A text column keeps them if they are bound
+   * as VARCHAR.
+   */
   @Property(tries = 200)
   void decimalsOfAnySizeAreExactWhereSqliteDoesNotRewriteThem(
       @ForAll @BigRange(min = "-1e40", max = "1e40") @Scale(20) BigDecimal value,
@@ -161,7 +167,7 @@ final class RoundTripPropertyTest {
         .isEqualTo(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** All characters but halves of pairs, which have no place in UTF-8. */
+  /** Generates any characters except unpaired surrogates, which UTF-8 cannot encode. */
   @Provide
   Arbitrary<String> texts() {
     return Arbitraries.strings()
@@ -276,7 +282,7 @@ final class RoundTripPropertyTest {
         .isEqualTo(onFirstDay);
   }
 
-  /** The forms of numbers lose what is below their unit, and nothing else. */
+  /** The numeric formats lose only the fraction below their unit. */
   @Property(tries = 200)
   void momentsAsNumbers(@ForAll("instants") Instant instant, @ForAll("zones") ZoneId zone)
       throws SQLException {

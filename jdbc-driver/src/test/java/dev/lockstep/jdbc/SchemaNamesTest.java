@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** By which names tools may ask for the one schema, and that they get nothing by others. */
+/** The names by which tools find the only schema. Other names must find nothing. */
 public final class SchemaNamesTest {
   private final DatabaseMetaData metaData = new LockstepDatabaseMetaData(new NoDatabase());
 
@@ -70,7 +70,7 @@ public final class SchemaNamesTest {
     assertThat(metaData.getCatalogs().next()).isFalse();
   }
 
-  /** Has no connection: whatever asks the database fails. */
+  /** A source without a connection, so any call that queries the database fails. */
   public static final class NoDatabase implements MetaDataSource {
     @Override
     public int defaultIsolation() {

@@ -211,7 +211,9 @@ record SetterCall(String name, Method method, Object value, List<Object> rest) {
         });
   }
 
-  /** Fresh streams and large objects for each call. */
+  /**
+   * Returns the argument for the setter. Streams and large objects are created anew for each call.
+   */
   private Object argument() throws Exception {
     Class<?> type = method.getParameterTypes()[1];
     if (type == InputStream.class && value != null) {
@@ -229,7 +231,7 @@ record SetterCall(String name, Method method, Object value, List<Object> rest) {
     return value;
   }
 
-  /** The type that the value is to be of, or an empty text. */
+  /** Returns the target type of a {@code setObject} call, or an empty text. */
   String typeName() {
     String[] parts = name.split("/", -1);
     return name.startsWith("setObject/") ? parts[1].toUpperCase(Locale.ROOT) : "";

@@ -113,7 +113,7 @@ enum SetterRule {
       return it.call.value() == null && it.there.isError() && it.sent == null;
     }
   },
-  /** What sqlite-jdbc does not support is stored as by the nearest setter. */
+  /** A setter that sqlite-jdbc does not support stores what the most similar setter does. */
   MORE_SETTERS(SqliteJdbcDifference.MORE_METHODS) {
     @Override
     boolean covers(Difference it) throws SQLException {
@@ -141,7 +141,7 @@ enum SetterRule {
     this.difference = difference;
   }
 
-  /** What the documentation says about it. */
+  /** Returns the documented difference that this rule belongs to. */
   SqliteJdbcDifference difference() {
     return difference;
   }
@@ -155,7 +155,7 @@ enum SetterRule {
   }
 
   /**
-   * One call of a setter after which a column holds something else.
+   * One call of a setter for which the two drivers store different values.
    *
    * @param sent what this driver sends, unless it refused
    */

@@ -69,7 +69,7 @@ final class SettersAndGettersIT {
     Object get(ResultSet row, int column) throws SQLException;
   }
 
-  /** A setter with the getter that gives back the same, and columns that hold it. */
+  /** A setter, the getter that must return the same value, and the column types to try them on. */
   private record Pair<T>(
       Function<Random, T> values, Setter<T> setter, Getter getter, List<String> types) {
     void check(Random random) throws SQLException {

@@ -71,7 +71,7 @@ final class StoredRow {
     }
   }
 
-  /** The same with a value as the driver sends it. */
+  /** Replaces the table's row, given the value as the driver sends it. */
   static void fillWith(Connection connection, Object value) throws SQLException {
     try (Statement delete = connection.createStatement()) {
       delete.executeUpdate("DELETE FROM t");
@@ -84,12 +84,14 @@ final class StoredRow {
     }
   }
 
-  /** A parameter's value where nothing is known of what it meets. */
+  /**
+   * Returns a parameter's value as the driver sends it when the target column's type is unknown.
+   */
   static Object sent(Object value) {
     return value instanceof LongDecimal decimal ? decimal.anywhere() : value;
   }
 
-  /** The values as SQLite keeps them. */
+  /** Returns the row's values as SQLite stores them. */
   static Object[] values(Connection connection) throws SQLException {
     StringBuilder sql = new StringBuilder("SELECT ");
     for (int i = 1; i <= DECLARED_TYPES.size(); i++) {
@@ -114,7 +116,7 @@ final class StoredRow {
     }
   }
 
-  /** The row in this driver's hands. */
+  /** Returns the values as a result set of this driver. */
   static ResultSet ours(Object[] values, MomentFormat moments) throws SQLException {
     List<Column> columns = new ArrayList<>();
     for (String type : DECLARED_TYPES) {

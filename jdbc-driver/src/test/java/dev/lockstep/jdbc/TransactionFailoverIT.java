@@ -497,7 +497,7 @@ final class TransactionFailoverIT {
       cluster.next(
           Resume.class,
           (client, requestId, normal) -> {
-            // What the transaction has read is changed by its own commit, for one.
+            // The transaction's own commit changes the rows that it has read.
             cluster.applyProposed();
             cluster.lay("SELECT 1", rows(2));
             return normal.carryOut();
@@ -599,7 +599,10 @@ final class TransactionFailoverIT {
     }
   }
 
-  /** Under that number the node would answer the write again. */
+  /**
+   * If the query were resumed under the write's sequence number, the node would repeat the write's
+   * answer.
+   */
   @Test
   void aResultDoesNotGoOnUnderTheNumberOfAWrite() throws SQLException {
     cluster.lay("SELECT 1", rows(10));
@@ -669,7 +672,7 @@ final class TransactionFailoverIT {
       try (Statement statement = connection.createStatement()) {
         statement.setFetchSize(3);
         assertThat(read(statement.executeQuery("SELECT 1"))).hasSize(10);
-        // Not in the first batch, so only what was fetched tells.
+        // The changed row is not in the first batch, so only a later fetch reveals the change.
         List<Object[]> changed = rows(10);
         changed.get(7)[1] = "another";
         cluster.lay("SELECT 1", changed);

@@ -49,7 +49,7 @@ final class CopiedTable {
     this.hashes = keyColumns.isEmpty() ? new RowHashes(writer, name) : null;
     String byKey = " WHERE " + join(hashes == null ? keyColumns : List.of(ROWID), " = ?", " AND ");
     String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
-    this.select = "SELECT " + join(columns, "", ", ") + " FROM " + quotedName;
+    this.select = "SELECT " + join(columns, "", ", ") + " FROM main." + quotedName;
     this.selectByKey = select + byKey;
     // OR ABORT overrides the table's ON CONFLICT clause. A conflict means that the copy differs
     // from the cluster, and must not be resolved silently.

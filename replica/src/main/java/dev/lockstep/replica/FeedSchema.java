@@ -1,11 +1,14 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.TableModel;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.legacy.schema.SchemaView;
 import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
@@ -24,21 +27,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The CREATE statements of the tables and indexes that a replica copies. A table of the feed is
- * copied if the user may read it, its changes identify their rows, and this version knows its
- * types.
+ * copied if the user may read it, its changes identify their rows, and this version knows all that
+ * it needs.
  *
+ * @param settings the views that change what queries mean. They store the default collation, and
+ *     beside further schemas these and the second name of {@code public}
  * @param withTriggers the lower-case names of the tables that have triggers
  */
 record FeedSchema(
     boolean standardMode,
+    List<StoredDefinition> settings,
     List<StoredDefinition> tables,
     List<StoredDefinition> indexes,
     Set<String> withTriggers) {
 
   private static final Logger LOG = LoggerFactory.getLogger(FeedSchema.class);
 
-  /** The comments with which nodes mark their own parts of a definition. */
-  private static final Pattern MARKER = Pattern.compile("/\\* ?lockstep.*?\\*/");
+  /** The comments with which nodes mark their own parts of a definition, or name a collation. */
+  private static final Pattern MARKER =
+      Pattern.compile("/\\*( ?lockstep|format \\d+: COLLATE ).*?\\*/");
 
   /**
    * Reads the schema of a feed's tables from a node. Fails with an SQLSTATE of class 42 if the feed
@@ -46,15 +53,18 @@ record FeedSchema(
    */
   static FeedSchema read(Connection node, String feed) throws SQLException {
     Set<String> fed = readFedTables(node, feed);
-    // In the order table, index, trigger, a node would take this for a replica of 0.4.0.
+    List<StoredDefinition> all =
+        StoredDefinition.ofTypes(node, "table", "index", "trigger", "view");
+    boolean allAreLater = all.stream().anyMatch(each -> FormatGate.makesAllTablesLater(each.sql()));
     List<StoredDefinition> definitions =
-        StoredDefinition.ofTypes(node, "index", "table", "trigger").stream()
+        all.stream()
             .filter(definition -> fed.contains(SqlNames.lower(definition.table())))
             .toList();
     Set<String> withTriggers = tableNames(ofType(definitions, "trigger"));
-    Set<String> withLaterTypes =
+    Set<String> later =
         tableNames(
-            definitions.stream().filter(each -> StoredTypeName.mentionsLaterType(each.sql())));
+            definitions.stream()
+                .filter(each -> allAreLater || FormatGate.isOfLaterVersion(each.sql())));
     List<StoredDefinition> tables = new ArrayList<>();
     for (StoredDefinition table : ofType(definitions, "table").toList()) {
       if (!identifiesRows(table, withTriggers)) {
@@ -63,9 +73,9 @@ record FeedSchema(
                 + " a column _rowid_",
             table.name(),
             feed);
-      } else if (withLaterTypes.contains(SqlNames.lower(table.name()))) {
+      } else if (later.contains(SqlNames.lower(table.name()))) {
         LOG.warn(
-            "nodes answer for table {} of feed {}, because it has a type of a later version",
+            "nodes answer for table {} of feed {}, because it needs a later version",
             table.name(),
             feed);
       } else if (mayRead(node, table.name())) {
@@ -75,11 +85,29 @@ record FeedSchema(
     Set<String> copied = tableNames(tables.stream());
     return new FeedSchema(
         readStandardMode(node),
+        Stream.concat(
+                schemasIn(all).stream(), ofType(all, "view").filter(FeedSchema::isDefaultCollation))
+            .toList(),
         tables,
         ofType(definitions, "index")
             .filter(index -> copied.contains(SqlNames.lower(index.table())))
             .toList(),
         withTriggers);
+  }
+
+  private static List<StoredDefinition> schemasIn(List<StoredDefinition> all) {
+    return all.stream().noneMatch(each -> SchemaView.schemaIn(each) != null)
+        ? List.of()
+        : ofType(all, "view")
+            .filter(
+                each ->
+                    SchemaView.schemaIn(each) != null || each.name().equals(SchemaNameView.NAME))
+            .toList();
+  }
+
+  private static boolean isDefaultCollation(StoredDefinition view) {
+    CollationView collation = CollationView.of(view);
+    return collation != null && collation.name().equals(CollationView.DEFAULT);
   }
 
   private static Stream<StoredDefinition> ofType(List<StoredDefinition> definitions, String type) {
@@ -93,6 +121,10 @@ record FeedSchema(
   }
 
   private static Set<String> readFedTables(Connection node, String feed) throws SQLException {
+    // A node announces the changes of a feed by its stored name, so schema.feed would get none.
+    try (Statement statement = node.createStatement()) {
+      statement.execute("SELECT 1 FROM main." + SqlNames.quoted(feed) + " LIMIT 0");
+    }
     // This query fails unless the feed exists and the user may read it.
     ChangeFeed.endPosition(node, feed);
     return ChangeFeed.tables(node, feed).stream().map(SqlNames::lower).collect(Collectors.toSet());
@@ -105,12 +137,14 @@ record FeedSchema(
             || SqlNames.lower(table.sql()).contains(CopiedTable.ROWID));
   }
 
+  /** Returns false without the right, and for a materialized view that is not populated. */
   private static boolean mayRead(Connection node, String table) throws SQLException {
     try (Statement statement = node.createStatement()) {
-      statement.execute("SELECT * FROM " + SqlNames.quoted(table) + " LIMIT 0");
+      statement.execute("SELECT * FROM main." + SqlNames.quoted(table) + " LIMIT 0");
       return true;
     } catch (SQLException e) {
-      if (SqlState.INSUFFICIENT_PRIVILEGE.code().equals(e.getSQLState())) {
+      if (SqlState.INSUFFICIENT_PRIVILEGE.code().equals(e.getSQLState())
+          || SqlState.NOT_IN_PREREQUISITE_STATE.code().equals(e.getSQLState())) {
         return false;
       }
       throw e;
@@ -127,11 +161,11 @@ record FeedSchema(
   }
 
   /**
-   * Returns the SQL mode and the definitions of the tables as one string. When this string changes,
-   * the tables must be copied again.
+   * Returns the SQL mode and the definitions of the settings and tables as one string. When this
+   * string changes, the tables must be copied again.
    */
   String signature() {
-    return tables.stream()
+    return Stream.concat(settings.stream(), tables.stream())
         .map(table -> withoutComments(table.sql()))
         .sorted()
         .collect(Collectors.joining(";\n", standardMode ? "standard\n" : "sqlite\n", ""));

@@ -53,7 +53,7 @@ final class FeedWatcher implements AutoCloseable {
 
   private void watch() {
     String sql =
-        "SELECT position FROM %s WHERE position > ? ORDER BY position DESC LIMIT 1 WAIT ?"
+        "SELECT position FROM main.%s WHERE position > ? ORDER BY position DESC LIMIT 1 WAIT ?"
             + " MILLISECONDS";
     try (Connection node = source.connect().connection();
         PreparedStatement query = node.prepareStatement(sql.formatted(SqlNames.quoted(feed)))) {

@@ -3,7 +3,7 @@ package dev.lockstep.replica;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +63,7 @@ final class FileReplica implements LocalReplica {
   public long schemaId(String sql, Requirements requirements) {
     ReplicaReaders readers = copy.readers();
     try {
-      admit(readers, sql, List.of(), requirements);
+      admit(readers, sql, List.of(), new Object[0], requirements);
       return readers.isClosed() ? 0 : readers.schemaId();
     } catch (RemoteReadException e) {
       return 0;
@@ -75,16 +76,17 @@ final class FileReplica implements LocalReplica {
    * @throws RemoteReadException if the replica cannot run the query or is out of date
    */
   private LocalQuery admit(
-      ReplicaReaders readers, String sql, List<String> types, Requirements requirements)
+      ReplicaReaders readers,
+      String sql,
+      List<String> types,
+      Object[] values,
+      Requirements requirements)
       throws RemoteReadException {
     if (readers == null || readers.isStandardMode() != requirements.standardMode()) {
       throw new RemoteReadException(RemoteReason.NOT_READY);
     }
     LocalQuery query =
-        readers.plan(
-            sql,
-            types,
-            requirements.postgresql() ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
+        readers.plan(sql, types, values, LocalPath.optionsFor(requirements, readers.schema()));
     confirmations.require(requirements);
     return query;
   }
@@ -104,7 +106,11 @@ final class FileReplica implements LocalReplica {
         readers != null,
         copy.position(),
         confirmations.age(),
-        readers == null ? Set.of() : readers.tables(),
+        readers == null
+            ? Set.of()
+            : readers.tables().stream()
+                .map(QualifiedName::inMessage)
+                .collect(Collectors.toUnmodifiableSet()),
         copy.copies(),
         localReads.sum(),
         Collections.unmodifiableMap(remote),
@@ -139,7 +145,7 @@ final class FileReplica implements LocalReplica {
         long rowsMax,
         Requirements requirements) {
       try {
-        LocalQuery query = admit(readers, sql, types, requirements);
+        LocalQuery query = admit(readers, sql, types, parameters, requirements);
         List<Object[]> rows = read(query, parameters, rowsMax);
         localReads.increment();
         return new Result(query.columns(), rows, query.warning(), readers.contentIndex());

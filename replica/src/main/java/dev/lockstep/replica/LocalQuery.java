@@ -8,6 +8,7 @@ import dev.lockstep.sql.facts.rows.TableUse;
 import dev.lockstep.sql.pipeline.OpenParameters;
 import dev.lockstep.sql.pipeline.StatementCompiler;
 import dev.lockstep.sql.pipeline.TextAnalysis;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.WaitClause;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
@@ -125,15 +126,18 @@ final class LocalQuery {
   /** Compiles a query against the replica's file. Returns empty if a node must run the query. */
   static Optional<LocalQuery> compile(String sql, Connection file, StatementCompiler compiler)
       throws SQLException {
-    AnalyzedStatement statement;
+    Analysis analysis;
     try {
-      statement = TextAnalysis.of(sql, file, compiler).statements().get(0);
+      analysis = TextAnalysis.of(sql, file, compiler);
     } catch (StatementException | StackOverflowError e) {
       // Leave the query to a node. It may compile there, because a node has all tables and a larger
       // stack; if not, the node reports the authoritative error.
       return Optional.empty();
     }
-    if (statement.writes()
+    AnalyzedStatement statement = analysis.statements().get(0);
+    // The replica's own catalog has only the copied tables, and may give them other OIDs.
+    if (analysis.catalogDigest() != 0
+        || statement.writes()
         || statement.program() != null
         || statement.ofTheNode()
         || statement.usesChanges()
@@ -151,12 +155,17 @@ final class LocalQuery {
 
   /** Returns the SQL for values that {@link #convert} has returned. */
   String sql(Object[] values) {
-    return statement.chosenFor(List.<Object[]>of(values)).sql();
+    return statement.chosenFor(List.<Object[]>of(values), /* isStep= */ false).sql();
   }
 
   /** See {@link OpenParameters#convertsText}. */
   boolean convertsText(OpenParameters open) {
     return open.convertsText(statement);
+  }
+
+  /** Whether a string of these bound types needs another conversion than {@link #convert} does. */
+  boolean comparesStringWithDate(List<String> types) {
+    return !statement.mode().parametersFor(types).equals(statement.mode().parameters());
   }
 
   List<Column> columns() {

@@ -147,6 +147,9 @@ final class ReplicaFile implements AutoCloseable {
     if (schema.standardMode()) {
       SqlMode.markStandard(writer.connection());
     }
+    for (StoredDefinition view : schema.settings()) {
+      writer.execute(view.sql());
+    }
     List<CopiedTable> misdated = new ArrayList<>();
     for (StoredDefinition definition : schema.tables()) {
       writer.execute(definition.sql());

@@ -1,7 +1,9 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.StatementCompiler;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
@@ -10,7 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +42,11 @@ final class ReplicaReader {
 
   private static final int OPERATIONS_PER_TIME_CHECK = 1_000;
 
+  /** Each search path has a compiler, and an application may have a schema for each tenant. */
+  private static final int COMPILERS_MAX = 16;
+
   private final SqliteReader sqlite;
-  private final Map<ClientDialect, StatementCompiler> compilers =
-      new EnumMap<>(ClientDialect.class);
+  private final Map<ClientOptions, StatementCompiler> compilers = new HashMap<>();
   private long pinnedVersion = CHANGING;
   private boolean closed;
   private boolean querying;
@@ -114,13 +118,21 @@ final class ReplicaReader {
     }
   }
 
-  synchronized Optional<LocalQuery> compile(String sql, ClientDialect dialect)
+  synchronized Schema schema() throws SQLException, RemoteReadException {
+    checkOpen();
+    return new SchemaReader().read(sqlite.connection());
+  }
+
+  synchronized Optional<LocalQuery> compile(String sql, ClientOptions options)
       throws SQLException, RemoteReadException {
     checkOpen();
-    if (!compilers.containsKey(dialect)) {
-      compilers.put(dialect, new StatementCompiler(sqlite.connection(), dialect));
+    if (!compilers.containsKey(options)) {
+      if (compilers.size() >= COMPILERS_MAX) {
+        compilers.clear();
+      }
+      compilers.put(options, new StatementCompiler(sqlite.connection(), options));
     }
-    return LocalQuery.compile(sql, sqlite.connection(), compilers.get(dialect));
+    return LocalQuery.compile(sql, sqlite.connection(), compilers.get(options));
   }
 
   synchronized List<Object[]> read(LocalQuery query, Object[] parameters, long rowsMax)

@@ -1,11 +1,13 @@
 package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.rows.TableUse;
 import dev.lockstep.sql.pipeline.OpenParameters;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +45,15 @@ final class ReplicaReaders {
 
   private static final AtomicLong LAST_SCHEMA_ID = new AtomicLong();
 
-  private record Text(String sql, ClientDialect dialect) {}
+  private record Text(String sql, ClientOptions options) {}
 
   private final long schemaId = LAST_SCHEMA_ID.incrementAndGet();
   private final Path file;
   private final Set<String> tables;
+
+  /** The names of the tables without their schemas. */
+  private final Set<String> localNames;
+
   private final boolean standardMode;
   private final Map<Text, Optional<LocalQuery>> plans = new ConcurrentHashMap<>();
   private final Map<String, OpenParameters> openParameters = new ConcurrentHashMap<>();
@@ -66,9 +73,13 @@ final class ReplicaReaders {
   private volatile long contentIndex;
   private volatile SQLException fault;
 
+  /** The file's objects. Null until a query needs them. */
+  private volatile Schema schema;
+
   ReplicaReaders(Path file, Set<String> tables, boolean standardMode, long contentIndex) {
     this.file = file;
     this.tables = Set.copyOf(tables);
+    this.localNames = tables.stream().map(QualifiedName::localPart).collect(Collectors.toSet());
     this.standardMode = standardMode;
     this.contentIndex = contentIndex;
   }
@@ -93,28 +104,44 @@ final class ReplicaReaders {
     return contentIndex;
   }
 
+  Schema schema() throws RemoteReadException {
+    if (schema == null) {
+      try {
+        ReplicaReader reader = borrow();
+        try {
+          schema = reader.schema();
+        } finally {
+          giveBack(reader);
+        }
+      } catch (SQLException e) {
+        throw failed(e);
+      }
+    }
+    return schema;
+  }
+
   /** Returns the query for its bound types. If they do not suit it, a node must answer. */
-  LocalQuery plan(String sql, List<String> types, ClientDialect dialect)
+  LocalQuery plan(String sql, List<String> types, Object[] values, ClientOptions options)
       throws RemoteReadException {
     if (types.isEmpty() || sql.length() > TableUse.CHARACTERS_MAX) {
-      return plan(sql, dialect);
+      return plan(sql, options);
     } else if (openParameters.size() >= PLANS_MAX) {
       openParameters.clear();
     }
     OpenParameters open = openParameters.computeIfAbsent(sql, OpenParameters::of);
-    LocalQuery query = plan(open.typed(sql, types), dialect);
-    if (query.convertsText(open)) {
+    LocalQuery query = plan(open.typed(sql, types, List.<Object[]>of(values)), options);
+    if (query.convertsText(open) || query.comparesStringWithDate(types)) {
       throw new RemoteReadException(RemoteReason.UNSUPPORTED);
     }
     return query;
   }
 
-  private LocalQuery plan(String sql, ClientDialect dialect) throws RemoteReadException {
-    Text text = new Text(sql, dialect);
+  private LocalQuery plan(String sql, ClientOptions options) throws RemoteReadException {
+    Text text = new Text(sql, options);
     Optional<LocalQuery> plan =
         sql.length() > TableUse.CHARACTERS_MAX ? Optional.empty() : plans.get(text);
     if (plan == null) {
-      plan = LocalQuery.isCandidate(sql, tables) ? compile(sql, dialect) : Optional.empty();
+      plan = LocalQuery.isCandidate(sql, localNames) ? compile(sql, options) : Optional.empty();
       if (plans.size() >= PLANS_MAX) {
         plans.clear();
       }
@@ -123,12 +150,12 @@ final class ReplicaReaders {
     return plan.orElseThrow(() -> new RemoteReadException(RemoteReason.UNSUPPORTED));
   }
 
-  private Optional<LocalQuery> compile(String sql, ClientDialect dialect)
+  private Optional<LocalQuery> compile(String sql, ClientOptions options)
       throws RemoteReadException {
     try {
       ReplicaReader reader = borrow();
       try {
-        return reader.compile(sql, dialect);
+        return reader.compile(sql, options);
       } finally {
         giveBack(reader);
       }

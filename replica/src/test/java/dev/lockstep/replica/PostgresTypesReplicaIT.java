@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.testkit.LocalCluster;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -122,17 +123,23 @@ final class PostgresTypesReplicaIT {
       execute(
           node,
           "ALTER DATABASE SET sql_mode = standard",
-          "CREATE TABLE t (id INT PRIMARY KEY)",
-          "INSERT INTO t VALUES (1)",
+          "CREATE TABLE t (id INT PRIMARY KEY, day DATE)",
+          "INSERT INTO t VALUES (1, '2026-02-01')",
           "CREATE FEED catalog ON t KEEP 1 HOUR");
       try (Connection replica =
               connect(url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql");
           PreparedStatement query =
-              replica.prepareStatement("SELECT to_jsonb(ARRAY[?, ?]) FROM t")) {
+              replica.prepareStatement("SELECT to_jsonb(ARRAY[?, ?]) FROM t");
+          PreparedStatement price = replica.prepareStatement("SELECT to_jsonb(?) FROM t");
+          PreparedStatement day = replica.prepareStatement("SELECT day = ? FROM t")) {
         query.setLong(1, 10);
         query.setLong(2, 9);
+        price.setBigDecimal(1, new BigDecimal("2.50"));
+        day.setString(1, "2026-02-01 10:00");
 
         assertThat(locally(replica, () -> firstValue(query))).isEqualTo("[10, 9]");
+        assertThat(locally(replica, () -> firstValue(price))).isEqualTo("2.50");
+        assertThat(firstValue(day)).isEqualTo("t");
       }
     }
   }
@@ -147,14 +154,24 @@ final class PostgresTypesReplicaIT {
           "ALTER DATABASE SET sql_mode = standard",
           "CREATE TABLE host (ip INET PRIMARY KEY)",
           "CREATE TABLE rule (nets CIDR[])",
+          "CREATE TABLE ledger (id INT PRIMARY KEY, amount NUMERIC(38,2) UNIQUE)",
+          "INSERT INTO ledger VALUES (1, 2), (2, -123456789012345678901234.56)",
           "CREATE TABLE plain (id INT PRIMARY KEY)",
           "CREATE TABLE later (id INT PRIMARY KEY, x LOCKSTEP_TEXT_TYPE_LATER)",
+          "CREATE TABLE marked (id INT /*format 6: x*/ PRIMARY KEY)",
+          "CREATE TABLE future (id INT /*format 9: x*/ PRIMARY KEY)",
+          "CREATE TABLE indexed (ip TEXT PRIMARY KEY)",
+          "CREATE INDEX ON indexed (masklen(ip::inet))",
           "INSERT INTO host VALUES ('10.0.0.10'), ('10.0.0.9')",
-          "CREATE FEED catalog ON host, rule, plain, later KEEP 1 HOUR");
+          "CREATE FEED catalog ON host, ledger, rule, plain, later, marked, future KEEP 1 HOUR");
       try (Connection replica = connect(url(url(cluster), directory.resolve("replica")))) {
         assertThat(localRows(replica, "SELECT ip FROM host WHERE ip << '10/8' ORDER BY ip"))
             .containsExactly("10.0.0.9", "10.0.0.10");
+        assertThat(localRows(replica, "SELECT amount FROM ledger WHERE amount < 1"))
+            .containsExactly("-123456789012345678901234.56");
         Replicas.remoteRows(replica, RemoteReason.UNSUPPORTED, "SELECT x FROM later");
+        Replicas.remoteRows(replica, RemoteReason.UNSUPPORTED, "SELECT id FROM future");
+        assertThat(localRows(replica, "SELECT id FROM marked")).isEmpty();
       }
       // Replicas of 0.2.0, and those of 0.3.0 and 0.4.0, find their tables with these queries.
       for (String alias : List.of("", " AS stored_schema")) {
@@ -166,7 +183,10 @@ final class PostgresTypesReplicaIT {
         assertThat(rows(node, query))
             .extracting(row -> row.split("\\|", -1)[2])
             .contains("plain")
-            .doesNotContain("host", "rule", "later");
+            .doesNotContain("host", "ledger", "rule", "later", "marked", "indexed");
+        execute(node, "CREATE VIEW v AS SELECT /*format 6 for all tables: x*/ 1");
+        assertThat(rows(node, query)).isEmpty();
+        execute(node, "DROP VIEW v");
       }
     }
   }

@@ -108,6 +108,7 @@ final class RecoveryIT extends ShopFixture {
     FeedSchema failing =
         new FeedSchema(
             schema.standardMode(),
+            schema.settings(),
             Stream.concat(schema.tables().stream(), schema.tables().stream()).toList(),
             schema.indexes(),
             schema.withTriggers());

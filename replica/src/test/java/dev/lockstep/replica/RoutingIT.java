@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.spi.RemoteReason;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -41,6 +42,19 @@ final class RoutingIT extends ShopFixture {
               "SELECT * FROM product WAIT 1 SECONDS")) {
         assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, sql)).isNotEmpty();
       }
+    }
+  }
+
+  @Test
+  void nodeAnswersATextOfSeveralStatementsWithParameters() throws SQLException {
+    String query = "SELECT count(*) FROM product WHERE id = ?;";
+    try (Connection replica = readyReplica();
+        PreparedStatement both = replica.prepareStatement(query + query)) {
+      both.setInt(1, 1);
+      both.setInt(2, 2);
+
+      assertThat(both.execute()).isTrue();
+      assertThat(both.getMoreResults()).isTrue();
     }
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables that SQLite itself has: what they are is decided by the program, not by their names. */
+/** SQLite's built-in tables are recognised in the compiled program, and not by their names. */
 final class BuiltInTablesTest {
   @TempDir Path directory;
   private SqliteWriter writer;

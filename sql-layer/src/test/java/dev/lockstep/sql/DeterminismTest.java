@@ -255,7 +255,10 @@ final class DeterminismTest {
     }
   }
 
-  /** Without the code: SQLite's own is SQLITE_TOOBIG, which a function cannot answer with. */
+  /**
+   * Drops the error code, because SQLite's own is SQLITE_TOOBIG, which a Java function cannot
+   * return.
+   */
   private static String messageOf(String failure) {
     return failure.contains("too big") || failure.contains("TOOBIG") ? "too big" : failure;
   }

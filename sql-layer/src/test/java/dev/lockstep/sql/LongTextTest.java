@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What analysis takes for long texts, counted in looks of SQLite whether somebody still waits. */
+/** The cost of analysing long texts, counted in SQLite's checks for cancellation. */
 @Tag("slow")
 final class LongTextTest {
   @TempDir Path directory;
@@ -109,7 +109,7 @@ final class LongTextTest {
         catchThrowableOfType(StatementException.class, () -> analyzer.analyze(text));
 
     assertThat(refused.error().message()).contains("Recursion limit");
-    // Quadratic, it takes minutes.
+    // A quadratic analysis would take minutes.
     assertThat(System.nanoTime() - begun).isLessThan(30_000_000_000L);
   }
 
@@ -157,7 +157,9 @@ final class LongTextTest {
     }
   }
 
-  /** Holds up whoever works for it, at the first look after it has got a connection. */
+  /**
+   * Blocks the analysing thread at its first check for cancellation after it has got a connection.
+   */
   private static Cancellation holding(CountDownLatch begun, CountDownLatch go) {
     return () -> {
       if (StackWalker.getInstance()

@@ -35,7 +35,7 @@ final class PublishedSchemasTest {
     List<String> refused = new ArrayList<>();
     for (String text : StatementSplitter.split(script)) {
       if (StatementShape.of(text).kind() == StatementKind.TRANSACTION_CONTROL) {
-        // The driver's: it warns that there is nothing to commit.
+        // The driver handles these itself, and warns that there is nothing to commit.
         continue;
       }
       writer.control("BEGIN IMMEDIATE");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tables of full-text search whose content is elsewhere, and what became of that. */
+/** Full-text tables with external content, after their content table was rebuilt or dropped. */
 final class RebuiltContentTest {
   @TempDir Path directory;
   private SqliteWriter writer;
@@ -32,7 +32,8 @@ final class RebuiltContentTest {
             "CREATE TABLE gone(body TEXT)",
             "CREATE VIRTUAL TABLE lost USING fts4(content='gone')",
             "DROP TABLE gone",
-            // As migrations make a table anew: now it stands behind the one that needs it.
+            // Rebuild the table as migrations do. In the schema it now follows the table that needs
+            // it.
             "CREATE TABLE doc2(id INTEGER PRIMARY KEY, body TEXT, more TEXT)",
             "DROP TABLE doc",
             "ALTER TABLE doc2 RENAME TO doc")) {

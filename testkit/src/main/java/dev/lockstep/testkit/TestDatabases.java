@@ -5,7 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Creates and addresses the further databases of a test's cluster. */
+/** Creates and addresses the additional databases of a test's cluster. */
 final class TestDatabases {
   /** On an overloaded machine, an election can outlast the driver's default timeouts. */
   private static final String PATIENT = "?loginTimeout=5m&failoverTimeout=5m";

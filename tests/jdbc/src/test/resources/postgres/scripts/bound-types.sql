@@ -167,3 +167,86 @@ SELECT count(*) WHERE ? = '1.5'
 ? decimal 1.50
 > count int8
 > 1
+
+-- Arrays, documents and decimals keep their form in JSON.
+CREATE TYPE mood AS ENUM ('sad', 'ok')
+CREATE TABLE diary (moods mood[], doc jsonb, rates real[])
+INSERT INTO diary VALUES (?, jsonb_build_object('price', ?, 'moods', ?, 'by', ?), ?) RETURNING doc
+? array mood sad;ok
+? decimal 2.50
+? array mood ok
+? object jsonb {"b":1,"a":[2]}
+? array float4 0.1;2.5
+> doc jsonb
+> {"by": {"a": [2], "b": 1}, "moods": ["ok"], "price": 2.50}
+SELECT to_jsonb(?) AS a, to_jsonb(?) AS b, to_jsonb(?) AS c, to_jsonb(?) AS d, to_jsonb(?) AS e
+? array mood sad;ok
+? array float4 0.1;2.5
+? array json {"a": 1};[2];"x"
+? array bpchar a;b c
+? array interval 1 day;02:00:00
+> a jsonb | b jsonb | c jsonb | d jsonb | e jsonb
+> ["sad", "ok"] | [0.1, 2.5] | [{"a": 1}, [2], "x"] | ["a", "b c"] | ["1 day", "02:00:00"]
+SELECT json_build_array(?, ?, ?)::text AS a, array_to_json(?)::text AS b
+? object json {"b":1, "a":2}
+? object mood ok
+? decimal 100
+? array mood sad;ok
+> a text | b text
+> [{"b":1, "a":2}, "ok", 100] | ["sad","ok"]
+SELECT to_jsonb(?) AS a, to_jsonb(?) AS b, to_jsonb(?) AS c, to_jsonb(?) AS d
+? decimal 0.000
+? decimal -1E+3
+? decimal 12345678901234567890.10
+? decimal 0.00000000000000000120
+> a jsonb | b jsonb | c jsonb | d jsonb
+> 0.000 | -1000 | 12345678901234567890.10 | 0.00000000000000000120
+UPDATE diary SET doc = jsonb_set(doc, '{price}', to_jsonb(?)) WHERE doc @> ? RETURNING doc ->> 'price' AS price
+? decimal 3.100
+? object jsonb {"moods": ["ok"]}
+> price text
+> 3.100
+SELECT moods || ? AS moods, rates @> ? AS has, ? + 1 AS day FROM diary WHERE moods && ?
+? array mood sad
+? array float4 0.1
+? date 2026-01-31
+? array mood ok
+> moods _mood | has bool | day date
+> {sad,ok,sad} | t | 2026-02-01
+
+-- A string that is compared with a date is a date. A timestamp keeps its time of day.
+CREATE TABLE visit (day date PRIMARY KEY, note text)
+INSERT INTO visit VALUES ('2026-02-01', ?), ('2026-02-02', NULL)
+? other 2026-02-01 10:00
+> 2 changed
+SELECT day = ? AS a, day < ? AS b, day IN (?, ?) AS c, day BETWEEN ? AND ? AS d, note = ? AS e
+  FROM visit ORDER BY day
+? other 2026-02-01 10:00
+? other 2026-02-01T10:00:00+09:00
+? other 2026-02-02 23:59:59
+? other 2026-03-01
+? other 2026-02-01 10:00
+? other 2026-02-01 11:00
+? other 2026-02-01 10:00
+> a bool | b bool | c bool | d bool | e bool
+> t | f | f | t | t
+> f | f | t | f | NULL
+SELECT day = ? AS a, day < ? AS b, day + interval '9 hours' < ? AS c, day::timestamp < ? AS d,
+  date_trunc('day', day) < ? AS e FROM visit ORDER BY day
+? timestamp 2026-02-01T10:00
+? timestamp 2026-02-01T10:00
+? other 2026-02-01 10:00
+? other 2026-02-01 10:00
+? other 2026-02-01 10:00
+> a bool | b bool | c bool | d bool | e bool
+> f | t | t | t | t
+> f | f | f | f | f
+SELECT count(*) FROM (VALUES (TIMESTAMP '2026-02-01 08:00')) v (at) WHERE at::date = ?
+? other 2026-02-01 10:00
+> count int8
+> 1
+DELETE FROM visit WHERE day = ?
+? other 2026-02-01 10:00
+> 1 changed
+fails 22008: SELECT * FROM visit WHERE day = ?
+? other 2026-02-31 10:00

@@ -48,3 +48,21 @@ INSERT INTO u VALUES ('007', '10.0.0.1'::inet)
 SELECT x::text, a FROM u WHERE a = '10.0.0.1'
 > x text | a inet
 > 007 | 10.0.0.1
+
+-- What functions for UUIDs of version 7 are made of.
+SELECT int2send(258::int2)::text, int2send((-2)::int2)::text, int4send(-1)::text, int8send(258)::text, int8send(NULL)::text
+> int2send text | int2send text | int4send text | int8send text | int8send text
+> \\x0102 | \\xfffe | \\xffffffff | \\x0000000000000102 | NULL
+SELECT set_byte('\x0102'::bytea, 1, 511)::text, set_bit('\x00ff'::bytea, 9, 0)::text, set_bit('\x00ff'::bytea, 7, 1)::text, set_byte('\x01'::bytea, 0, NULL)::text
+> set_byte text | set_bit text | set_bit text | set_byte text
+> \\x01ff | \\x00fd | \\x80ff | NULL
+fails 2202E: SELECT set_byte('\x01'::bytea, 1, 0)
+fails 2202E: SELECT set_bit('\x01'::bytea, -1, 0)
+CREATE FUNCTION seventh() RETURNS uuid LANGUAGE sql AS $$ SELECT encode(set_bit(set_bit(overlay(uuid_send(gen_random_uuid())
+  PLACING substring(int8send(floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint) FROM 3) FROM 1 FOR 6), 52, 1), 53, 1), 'hex')::uuid $$
+CREATE TABLE seven (id uuid PRIMARY KEY DEFAULT seventh(), n int)
+INSERT INTO seven (n) SELECT generate_series(1, 20)
+> 20 changed
+SELECT count(*), min(substr(id::text, 15, 1)), max(substr(id::text, 15, 1)) FROM seven
+> count int8 | min text | max text
+> 20 | 7 | 7

@@ -44,7 +44,7 @@ SELECT substring('a2c' FROM '2'), 'a'
 > 2 | ab'c
 refused 0AL01: SELECT DISTINCT ON (id) id, unnest(a) FROM t ORDER BY id
 refused 42601: SELECT DISTINCT ON (m) id FROM t ORDER BY id
-warns: UPDATE t SET m = 'ok' FROM v WHERE false RETURNING t.*
+quiet: UPDATE t SET m = 'ok' FROM v WHERE false RETURNING t.*
 > id int4 | m mood | j jsonb | a _numeric | z timestamptz
 SELECT to_jsonb(q) FROM t LEFT JOIN (SELECT id, z FROM t) q ON q.id = t.id + 1 ORDER BY t.id
 > to_jsonb jsonb

@@ -84,4 +84,3 @@ INSERT INTO three DEFAULT VALUES
 SELECT * FROM one, two, three
 > id int4 | n int4 | id int4 | id int4
 > 1 | 2 | 7 | 8
-refused 0AL01: ALTER TABLE one ADD UNIQUE NULLS NOT DISTINCT (n)

@@ -121,11 +121,12 @@ fails P0001: DO $$ BEGIN IF NOT EXISTS (SELECT FROM kept) THEN DROP TABLE kept; 
 fails P0001: DO $$ BEGIN IF to_regclass('absent') IS NULL THEN RAISE 'too old'; END IF; ALTER TABLE absent ADD a int; END $$
 DO $$ BEGIN IF EXISTS (SELECT FROM kept WHERE a IS NULL) THEN RAISE 'nulls'; ELSE ALTER TABLE kept ALTER a SET NOT NULL; END IF; END $$
 fails 23502: INSERT INTO kept VALUES (NULL)
-refused 0AL01: DO $$ BEGIN IF NOT EXISTS (SELECT FROM kept) THEN DROP TABLE kept; END IF; END $$
-refused 0AL01: DO $$ BEGIN IF now() < '2000-01-01' THEN DROP TABLE kept; END IF; END $$
-refused 0AL01: DO $$ BEGIN IF random() < 2 THEN DROP TABLE kept; END IF; END $$
-refused 0AL01: DO $$ BEGIN IF EXISTS (SELECT FROM kept) THEN RETURN; END IF; DROP TABLE kept; END $$
-refused 0AL01: DO $$ DECLARE n int; BEGIN SELECT max(a) INTO n FROM kept; ALTER TABLE kept ADD b int; UPDATE kept SET b = n; END $$
+DO $$ BEGIN IF NOT EXISTS (SELECT FROM kept) THEN DROP TABLE kept; END IF; END $$
+DO $$ BEGIN IF now() < '2000-01-01' THEN DROP TABLE kept; END IF; END $$
+DO $$ BEGIN IF random() > 2 THEN DROP TABLE kept; END IF; END $$
+DO $$ BEGIN IF EXISTS (SELECT FROM kept) THEN RETURN; END IF; DROP TABLE kept; END $$
+DO $$ DECLARE n int; BEGIN SELECT max(a) INTO n FROM kept; ALTER TABLE kept ADD b int; UPDATE kept SET b = n;
+  ASSERT (SELECT min(b) FROM kept) = n; ALTER TABLE kept DROP b; END $$
 refused 54000: DO $$ BEGIN LOOP CONTINUE; DROP TABLE kept; END LOOP; END $$
 -- Loops over the catalog, in a transaction.
 BEGIN
@@ -153,10 +154,10 @@ DELETE FROM note RETURNING what
 > undone1
 > 2
 -- No handler hides what Lockstep lacks.
-refused 42P01: DO $$ BEGIN PERFORM 1 FROM pg_roles; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
+refused 42P01: DO $$ BEGIN PERFORM 1 FROM pg_locks; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN PERFORM relfrozenxid FROM pg_class; DROP TABLE note; EXCEPTION WHEN OTHERS THEN NULL; END $$
 refused 0AL01: DO $$ BEGIN CREATE INDEX ON note (to_tsvector(what)); EXCEPTION WHEN OTHERS THEN NULL; END $$
-refused 0AL01: DO $$ BEGIN EXECUTE 'SELECT $1' USING 1; END $$
+DO $$ BEGIN EXECUTE 'SELECT $1' USING 1; END $$
 -- Inside a script, and around the definition of a trigger.
 BEGIN; CREATE TABLE u (a int);
   DO $$ BEGIN SET LOCAL lock_timeout = '1s'; LOCK TABLE u; BEGIN ALTER TABLE u ADD b int; CREATE TABLE u (a int); EXCEPTION WHEN duplicate_table THEN

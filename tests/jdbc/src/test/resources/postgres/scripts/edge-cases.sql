@@ -170,7 +170,12 @@ unordered: SELECT h FROM e WHERE id = 3 UNION SELECT 'x'
 refused 0AL01: SELECT concat(coalesce(h, 'x'), '.') FROM e
 
 -- Decimals
-refused 0AL01: SELECT (p / 4)::text FROM e
+unordered: SELECT (p / 4)::text FROM e
+> text text
+> 0.12500000000000000000
+> 0.25000000000000000000
+> 2.5000000000000000
+> NULL
 refused 0AL01: SELECT sum(coalesce(p, 0) * 2) || '' FROM e
 unordered: SELECT round(p / 4, 3)::text, coalesce(p, 0.00)::text, round(coalesce(p, 0), 2) || '' FROM e
 > round text | coalesce text | ?column? text
@@ -184,7 +189,7 @@ unordered: SELECT CASE WHEN n = 1 THEN p / 3 ELSE 0 END * 3 - p, coalesce(p / 7,
 > -0.0000000000000001 | 1.2857144285714286
 > -0.50 | -0.07142842857142857143
 > NULL | -0.142857
-refused 22003: SELECT floor(x * 7) FROM (SELECT p / 7 AS x FROM e) d
+plain refused 22003: SELECT floor(x * 7) FROM (SELECT p / 7 AS x FROM e) d
 unordered: SELECT round(x * 7, 2) FROM (SELECT p / 7 AS x FROM e) d
 > round numeric
 > 0.50
@@ -235,7 +240,7 @@ unordered: SELECT variance(id), var_pop(id), stddev(id), corr(id, p), regr_slope
 SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY id) / 4 FROM e
 > ?column? int4
 > 0
-refused 0AL01: SELECT percentile_disc(0.3) WITHIN GROUP (ORDER BY id) FROM e
+refused 0AL01: SELECT percentile_disc(0.1 + 0.2) WITHIN GROUP (ORDER BY id) FROM e
 SELECT percentile_cont(0.25) WITHIN GROUP (ORDER BY id) FROM e
 > percentile_cont float8
 > 1.75

@@ -241,8 +241,6 @@ DROP FUNCTION label CASCADE
 fails 42P01: SELECT * FROM first_label
 
 -- What cannot be folded.
-refused 0AL01: CREATE INDEX by_plus ON item (plus(id))
-refused 0AL01: ALTER TABLE item ADD CHECK (plus(id) > 0)
 CREATE FUNCTION looping(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN LOOP RETURN n; END LOOP; END'
 refused 0AL01: SELECT looping(id) FROM item
 CREATE FUNCTION endless(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN endless(n); END'
@@ -284,3 +282,52 @@ SELECT parts(ARRAY[id, 2], '{"k":"v"}') FROM item ORDER BY id
 CREATE FUNCTION wasted(a int) RETURNS int LANGUAGE plpgsql
   AS 'BEGIN a := a / (SELECT count(*) FROM item WHERE id < 0); RETURN 1; END'
 fails 22012: SELECT wasted(id) FROM item
+
+-- An aggregate without a column stays in its body's query.
+CREATE FUNCTION letters(int) RETURNS text LANGUAGE sql
+  AS 'SELECT string_agg(chr(97 + floor(random() * 26)::int), '''') FROM generate_series(1, $1)'
+SELECT count(DISTINCT s), min(length(s)) FROM (SELECT letters(20) AS s FROM item) q
+> count int8 | min int4
+> 4 | 20
+SELECT count(DISTINCT s), min(length(s)) FROM (SELECT letters(20) AS s FROM generate_series(1, 5)) q
+> count int8 | min int4
+> 5 | 20
+CREATE FUNCTION thrice(n int) RETURNS bigint LANGUAGE sql
+  AS 'SELECT sum(n) FROM generate_series(1, 3) g'
+SELECT thrice(id) FROM item ORDER BY id
+> thrice int8
+> 3
+> 6
+> 9
+> 15
+CREATE TABLE voucher (n int, code text DEFAULT letters(20))
+INSERT INTO voucher (n) SELECT id FROM item
+> 4 changed
+UPDATE voucher SET code = letters(21) WHERE n > 1
+> 3 changed
+SELECT count(DISTINCT code), sum(length(code)) FROM voucher
+> count int8 | sum int8
+> 4 | 83
+
+-- A volatile body runs for each row of a set function in the select list.
+SELECT count(DISTINCT s) FROM (SELECT letters(20) AS s, generate_series(1, 5)) q
+> count int8
+> 5
+SELECT count(DISTINCT letters) FROM (SELECT unnest(ARRAY[1, 2]), letters(20) WHERE true) q
+> count int8
+> 2
+INSERT INTO voucher (n) SELECT generate_series(10, 19)
+> 10 changed
+SELECT count(DISTINCT code) FROM voucher
+> count int8
+> 14
+
+-- And for each row that MERGE inserts.
+MERGE INTO voucher v USING (VALUES (31), (32)) q (n) ON v.n = q.n WHEN NOT MATCHED THEN INSERT (n) VALUES (q.n)
+> 2 changed
+MERGE INTO voucher v USING item ON v.n = item.id + 40 WHEN MATCHED THEN UPDATE SET code = letters(20)
+  WHEN NOT MATCHED THEN INSERT VALUES (item.id + 40, letters(20))
+> 4 changed
+SELECT count(DISTINCT code) FROM voucher WHERE n > 30
+> count int8
+> 6

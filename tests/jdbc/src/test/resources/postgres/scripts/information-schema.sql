@@ -151,5 +151,5 @@ SELECT n FROM late
 > n int4
 > 1
 fails 42703: SELECT nothing_like_it FROM information_schema.tables
-refused 0AL01: SELECT * FROM information_schema.routine_privileges
+refused 0AL01: SELECT * FROM information_schema.sql_features
 refused 0AL01: CREATE VIEW frozen AS SELECT table_name FROM information_schema.tables

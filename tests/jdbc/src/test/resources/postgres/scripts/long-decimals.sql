@@ -1,4 +1,4 @@
--- Intermediate decimals may have more digits than a stored one.
+-- Computed decimals keep all their digits.
 CREATE TABLE line (id INTEGER PRIMARY KEY, kind INTEGER NOT NULL, qty NUMERIC(19,4),
   price NUMERIC(19,4), tax NUMERIC(5,4), rate NUMERIC(19,8), n NUMERIC, m NUMERIC, big BIGINT)
 INSERT INTO line SELECT i, 1, 10, 1000, 0.19, 1.12345678, 123456.78, 1.12345678, 9000000000000000000
@@ -149,7 +149,6 @@ SELECT kind FROM line GROUP BY kind
   HAVING sum(qty * price * (1 + tax)) > (SELECT sum(qty * price * (1 + tax)) * 0.5 FROM line)
 > kind int4
 > 2
--- These uses need a number, and get one.
 SELECT * FROM (SELECT kind, sum(qty * price) AS total FROM line WHERE kind = 1 GROUP BY kind) AS totals
 > kind int4 | total numeric
 > 1 | 7760000.00000000
@@ -169,8 +168,10 @@ SELECT total FROM (SELECT sum(qty * price) AS total FROM line WHERE id < 3) AS s
 > total numeric
 > 20000.00000000
 
--- What is returned keeps its 15 digits.
-refused 22003: SELECT sum(qty * price * (1 + tax)) FROM line
+-- So does a result.
+SELECT sum(qty * price * (1 + tax)) FROM line
+> sum numeric
+> 1298832857.463717345964
 
 -- DISTINCT sorts.
 SELECT string_agg(DISTINCT word, ',') AS commas, string_agg(DISTINCT word, '; ') AS others

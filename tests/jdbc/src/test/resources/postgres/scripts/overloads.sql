@@ -91,7 +91,7 @@ CREATE TABLE kinds AS SELECT note, kind(id) AS k FROM keyed
 SELECT * FROM kinds
 > note text | k text
 > numeric | int
-refused 0AL01: CREATE INDEX ON item (kind(id))
+refused 42P17: CREATE INDEX ON item (kind(id))
 CREATE SEQUENCE counter
 INSERT INTO kinds VALUES ('next', kind(nextval('counter'))) RETURNING k
 > k text
@@ -298,3 +298,11 @@ UPDATE counted SET n = 1 RETURNING note
 CREATE OR REPLACE FUNCTION note_width() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN NEW.note := width(NEW.id); RETURN NEW; END $$
 refused 42725: UPDATE counted SET n = 2
+
+-- A regclass is passed on to another routine of the name.
+CREATE TABLE watched (n int)
+CREATE FUNCTION watch(t regclass, how text) RETURNS text LANGUAGE sql AS $$ SELECT t || how $$
+CREATE FUNCTION watch(t regclass) RETURNS text LANGUAGE sql AS $$ SELECT watch($1, '!') $$
+SELECT watch('watched')
+> watch text
+> watched!

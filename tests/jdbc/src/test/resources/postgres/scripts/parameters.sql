@@ -108,7 +108,7 @@ plain refused 42804: SELECT round(?)
 ? double 2.5
 plain refused 42804: SELECT count(*) WHERE ? = '1.5'
 ? decimal 1.50
-refused 42804: SELECT count(*) WHERE (SELECT ?) < 1
+plain refused 42804: SELECT count(*) WHERE (SELECT ?) < 1
 ? decimal 0.12499999999999999999
 refused 42804: SELECT id FROM item WHERE s = ?
 ? integer 1

@@ -102,7 +102,7 @@ WITH job AS (SELECT id FROM orders ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
 SELECT * FROM orders ORDER BY id
 > id int4 | customer_id int4 | total numeric | status text
 > 5 | NULL | 1.00 | NULL
-refused 0AL01: DELETE FROM orders USING customer c RETURNING c.name
+refused 0AL01: DELETE FROM orders USING customer c RETURNING to_jsonb(c)
 MERGE INTO kept k USING customer c ON c.id = k.id WHEN MATCHED AND name = 'bob' THEN DELETE
 > 1 changed
 refused 0AL01: MERGE INTO kept k USING customer c ON true WHEN MATCHED AND false THEN UPDATE SET total = 1

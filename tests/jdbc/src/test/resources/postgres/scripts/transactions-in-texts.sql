@@ -45,3 +45,7 @@ SELECT a FROM t ORDER BY a
 > 2
 > 3
 > 4
+BEGIN WORK; DELETE FROM t; ABORT
+SELECT count(*) > 0 AS kept FROM t
+> kept bool
+> t

@@ -131,5 +131,9 @@ CREATE TABLE guest (LIKE person INCLUDING CONSTRAINTS)
 fails 23514: INSERT INTO guest ("order") VALUES (100)
 fails 42703: CREATE INDEX ON person (lower(person.mail))
 
--- A serial column that becomes the key
-warns: CREATE TABLE ring (no SERIAL, bird TEXT)
+-- A serial column is no key by itself
+quiet: CREATE TABLE ring (no SERIAL, bird TEXT)
+INSERT INTO ring (bird) VALUES ('wren')
+> 1 changed
+INSERT INTO ring VALUES (1, 'wren, seen again')
+> 1 changed

@@ -38,7 +38,17 @@ public enum BoundType {
   TIMESTAMPTZ_ARRAY("TIMESTAMPTZ[]"),
   TEXT_ARRAY("TEXT[]"),
   BYTEA_ARRAY("BYTEA[]"),
-  JSONB_ARRAY("JSONB[]");
+  JSONB_ARRAY("JSONB[]"),
+  JSON("JSON"),
+  JSONB("JSONB"),
+  JSON_ARRAY("JSON[]"),
+  /** An array whose elements have none of these types, such as those of an enum. */
+  OTHER_ARRAY("ANYARRAY"),
+  /**
+   * A string that begins like a timestamp. It takes the type of its place, like {@link #NONE}. But
+   * that may also be a TIMESTAMP from a client that tells no types.
+   */
+  UNKNOWN("UNKNOWN");
 
   /** The first version of the protocol that carries types. Older nodes get only the values. */
   public static final int VERSION = 6;

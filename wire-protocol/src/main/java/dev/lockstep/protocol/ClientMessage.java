@@ -458,8 +458,14 @@ public sealed interface ClientMessage extends Message
    * Described}.
    *
    * @param statement the zero-based index of the statement in {@code sql}
+   * @param settings the settings that the session has changed. Since protocol version 6, and only
+   *     sent if there are any
    */
-  record Describe(String sql, int statement) implements ClientMessage {
+  record Describe(String sql, int statement, SessionSettings settings) implements ClientMessage {
+    public Describe(String sql, int statement) {
+      this(sql, statement, SessionSettings.NONE);
+    }
+
     @Override
     public MessageType type() {
       return MessageType.DESCRIBE;
@@ -469,12 +475,24 @@ public sealed interface ClientMessage extends Message
     public void encode(WireWriter out) {
       out.writeString(sql);
       out.writeVarInt(statement);
+      if (!settings.isEmpty() && out.version() >= SessionSettings.SCHEMAS_VERSION) {
+        settings.encode(out);
+      }
     }
 
     static Describe decode(WireReader in) {
       return new Describe(
           in.readString(Limits.SQL_BYTES_MAX, "bytes of a statement"),
-          in.readNonNegativeInt(Limits.STATEMENTS_MAX, "number of a statement"));
+          in.readNonNegativeInt(Limits.STATEMENTS_MAX, "number of a statement"),
+          in.remaining() > 0 ? someSettings(in) : SessionSettings.NONE);
+    }
+
+    private static SessionSettings someSettings(WireReader in) {
+      SessionSettings settings = SessionSettings.decode(in);
+      if (settings.isEmpty()) {
+        throw new ProtocolException("a description has an empty list of settings");
+      }
+      return settings;
     }
   }
 

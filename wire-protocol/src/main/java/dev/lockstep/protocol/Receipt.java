@@ -6,14 +6,14 @@ import java.util.List;
  * The data that a node returns for each step (request) of a transaction, so that the client can
  * replay the step on another node.
  *
- * @param clockMillis the clock value shared by all steps of the transaction
+ * @param clock the clock value shared by all steps of the transaction
  * @param seed the random seed shared by all steps of the transaction
  * @param seen the fingerprint of the step's result
  * @param numbers the sequence values reserved for the step
  * @param lockedRows the rows that the step locked with SKIP LOCKED, by table
  */
 public record Receipt(
-    long clockMillis,
+    long clock,
     long seed,
     Fingerprint seen,
     List<NumberRange> numbers,
@@ -24,16 +24,16 @@ public record Receipt(
   }
 
   /** Creates a receipt without sequence values or locked rows. */
-  public Receipt(long clockMillis, long seed, Fingerprint seen) {
-    this(clockMillis, seed, seen, List.of(), List.of());
+  public Receipt(long clock, long seed, Fingerprint seen) {
+    this(clock, seed, seen, List.of(), List.of());
   }
 
   public Receipt withNumbers(List<NumberRange> others) {
-    return new Receipt(clockMillis, seed, seen, others, lockedRows);
+    return new Receipt(clock, seed, seen, others, lockedRows);
   }
 
   public Receipt withLockedRows(List<LockedRows> others) {
-    return new Receipt(clockMillis, seed, seen, numbers, others);
+    return new Receipt(clock, seed, seen, numbers, others);
   }
 
   /**
@@ -41,7 +41,7 @@ public record Receipt(
    * locked rows, after flags that say whether they are present.
    */
   void encode(WireWriter out) {
-    out.writeVarLong(clockMillis);
+    out.writeVarLong(clock);
     out.writeLong(seed);
     seen.encode(out);
   }

@@ -25,6 +25,24 @@ public final class SessionSettings {
   /** The setting that limits a statement's wait for a lock; see {@link Timeouts}. */
   public static final String LOCK_TIMEOUT = "lock_timeout";
 
+  /** The setting with the schemas in which names are looked up. */
+  public static final String SEARCH_PATH = "search_path";
+
+  /** The first protocol version whose nodes know several schemas. */
+  public static final int SCHEMAS_VERSION = 6;
+
+  /** The first value of this setting is {@code on} if the client wants real schemas. */
+  public static final String REAL_SCHEMAS = "lockstep.real_schemas";
+
+  /** The first value of this setting is {@code on} if the client wants OIDs as numbers. */
+  public static final String NUMERIC_OIDS = "lockstep.numeric_oids";
+
+  /** The first value of this setting is {@code on} if a bound Float is to equal its literal. */
+  public static final String LITERAL_FLOATS = "lockstep.literal_floats";
+
+  /** The first value of this setting is {@code on} if quotients may have over 15 digits. */
+  public static final String LONG_QUOTIENTS = "lockstep.long_quotients";
+
   /** The most settings that an application may change. */
   public static final int COUNT_MAX = 100;
 

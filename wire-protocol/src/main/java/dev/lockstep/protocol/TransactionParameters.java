@@ -11,8 +11,8 @@ package dev.lockstep.protocol;
  * @param scriptBytesMax the total size of the statements and their parameters
  * @param resultBytesMax the size of the rows that one request returns, or {@link #ANY_SIZE}
  * @param isolation the level. Since protocol version 5
- * @param clockMillis at READ COMMITTED, the clock from the receipts of the transaction's early
- *     reads; 0 if there were none
+ * @param clock at READ COMMITTED, the clock from the receipts of the transaction's early reads; 0
+ *     if there were none
  * @param certifiesQueries whether READ COMMITTED is serializable from the first write or lock on.
  *     Always true before protocol version 6
  */
@@ -25,7 +25,7 @@ public record TransactionParameters(
     int scriptBytesMax,
     int resultBytesMax,
     Isolation isolation,
-    long clockMillis,
+    long clock,
     boolean certifiesQueries) {
   /**
    * The value of {@code resultBytesMax} that removes the limit. A result too large for one response
@@ -81,7 +81,7 @@ public record TransactionParameters(
         scriptBytesMax,
         resultBytesMax,
         isolation,
-        clockMillis,
+        clock,
         certifies);
   }
 
@@ -118,7 +118,7 @@ public record TransactionParameters(
     out.writeVarInt(scriptBytesMax);
     out.writeVarInt(resultBytesMax);
     if (readCommitted) {
-      out.writeVarLong(clockMillis);
+      out.writeVarLong(clock);
     }
   }
 

@@ -59,7 +59,7 @@ public sealed interface TransactionRequest extends ClientMessage {
    *
    * @param transaction the transaction's number on this connection, greater than all earlier ones
    * @param readOnly whether the transaction only reads a snapshot
-   * @param clockMillis the transaction's clock, from the steps' receipts
+   * @param clock the transaction's clock, from the steps' receipts
    * @param seed the transaction's random seed, from the steps' receipts
    * @param timeoutMillis the timeout of the replay, or 0 for none
    * @param consistency how fresh the snapshot of a read-only transaction must be, together with
@@ -71,7 +71,7 @@ public sealed interface TransactionRequest extends ClientMessage {
       long transaction,
       boolean readOnly,
       TransactionParameters options,
-      long clockMillis,
+      long clock,
       long seed,
       int timeoutMillis,
       Consistency consistency,
@@ -100,7 +100,7 @@ public sealed interface TransactionRequest extends ClientMessage {
       out.writeVarLong(transaction);
       out.writeBoolean(readOnly);
       options.encode(out);
-      out.writeVarLong(clockMillis);
+      out.writeVarLong(clock);
       out.writeLong(seed);
       out.writeVarInt(timeoutMillis);
       consistency.encode(out);
@@ -120,7 +120,7 @@ public sealed interface TransactionRequest extends ClientMessage {
           transaction,
           readOnly,
           options,
-          clockMillis,
+          clock,
           seed,
           timeoutMillis,
           consistency,
@@ -134,7 +134,7 @@ public sealed interface TransactionRequest extends ClientMessage {
       long transaction = in.readNonNegativeLong("transaction");
       boolean readOnly = in.readBoolean();
       TransactionParameters options = TransactionParameters.decode(in);
-      long clockMillis = in.readNonNegativeLong("clock");
+      long clock = in.readNonNegativeLong("clock");
       long seed = in.readLong();
       int timeoutMillis = in.readNonNegativeInt(Integer.MAX_VALUE, "timeout");
       Consistency consistency = Consistency.decode(in);
@@ -153,7 +153,7 @@ public sealed interface TransactionRequest extends ClientMessage {
           transaction,
           readOnly,
           options,
-          clockMillis,
+          clock,
           seed,
           timeoutMillis,
           consistency,

@@ -54,7 +54,7 @@ final class BoundTypeTest {
                 + " TIMESTAMP, TIMESTAMPTZ, INTERVAL, BOOLEAN_ARRAY, SMALLINT_ARRAY, INTEGER_ARRAY,"
                 + " BIGINT_ARRAY, NUMERIC_ARRAY, DOUBLE_ARRAY, UUID_ARRAY, DATE_ARRAY, TIME_ARRAY,"
                 + " TIMESTAMP_ARRAY, TIMESTAMPTZ_ARRAY, TEXT_ARRAY, BYTEA_ARRAY,"
-                + " JSONB_ARRAY");
+                + " JSONB_ARRAY, JSON, JSONB, JSON_ARRAY, OTHER_ARRAY, UNKNOWN");
   }
 
   private static String hex(StatementCall call, int version) {

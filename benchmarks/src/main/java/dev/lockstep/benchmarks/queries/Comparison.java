@@ -23,9 +23,16 @@ public final class Comparison {
     this.out = out;
   }
 
-  /** Repeats a small query on Lockstep, whose first thousands of requests are interpreted. */
+  /** Repeats small statements on Lockstep, whose first thousands of requests are interpreted. */
   public void warmUp(Duration time) throws SQLException {
-    Timing.of(new Query("", "SELECT * FROM loaded WHERE scale > ?", List.of("i:0")), ours, time);
+    List<String> statements =
+        List.of(
+            "SELECT * FROM loaded WHERE scale > ?",
+            "SELECT * FROM loaded WHERE scale > ? FOR UPDATE SKIP LOCKED",
+            "UPDATE loaded SET scale = scale WHERE scale > ?");
+    for (String sql : statements) {
+      Timing.of(new Query("", sql, List.of("i:0")), ours, time.dividedBy(statements.size()));
+    }
   }
 
   /** Returns whether all statements gave equal results. Only those that did count for the mean. */

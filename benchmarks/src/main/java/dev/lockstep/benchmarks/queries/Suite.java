@@ -19,6 +19,11 @@ public enum Suite {
   LIBRARIES,
   TPCH;
 
+  /** Returns the suite whose tables this one uses. */
+  public Suite tables() {
+    return this == LIBRARIES ? SHOP : this;
+  }
+
   /** Creates and fills the tables, unless an earlier run has done that. */
   public void load(Connection connection, double scale) throws SQLException {
     try (Statement statement = connection.createStatement()) {

@@ -2,9 +2,11 @@ package dev.lockstep.calcite.bridge;
 
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -83,12 +85,7 @@ final class ExpressionBridge {
       case STAR -> Identifiers.star(node.qualifier());
       case ROW -> call(SqlStdOperatorTable.ROW, node.operands());
       case COLLATE ->
-          Opaque.call(
-              Operators.COLLATE,
-              Opaque.ATOM,
-              of(node.operand(0)),
-              "COLLATE",
-              Words.name(SqlNames.upper(name)));
+          Opaque.call(Operators.COLLATE, Opaque.ATOM, of(node.operand(0)), collateClause(name));
       case SIGN -> signed(name, of(node.operand(0)));
       case ARITHMETIC, BITWISE, CONCATENATION, JSON_PATH, LIKE, PREDICATE, OPERATOR ->
           operation(node);
@@ -233,5 +230,14 @@ final class ExpressionBridge {
           default -> SqlStdOperatorTable.GROUPING_SETS;
         };
     return call(operator, node.operands());
+  }
+
+  /** The results of a lowered view may have the stored clause of a collation that SQLite lacks. */
+  private static String collateClause(String name) {
+    Collation collation =
+        name.equals("C") || name.endsWith(Collation.ICU_SUFFIX) ? Collations.builtIn(name) : null;
+    return collation == null
+        ? "COLLATE " + Words.name(SqlNames.upper(name))
+        : Collations.storedClause(collation);
   }
 }

@@ -124,7 +124,7 @@ final class SystemStatementsTest {
     AnalyzedStatement alone = analyze("SELECT lockstep_cancel('n1/7')");
     assertThat(alone.writes()).isFalse();
     assertThat(alone.systemRead()).isEqualTo(new SystemRead(Set.of(), List.of(), Set.of(), true));
-    // Also in a statement that reads nothing but what everybody may.
+    // A call is reported even in a statement that reads only what every user may read.
     for (String sql :
         List.of(
             "SELECT lockstep_cancel('n1/7')",

@@ -131,18 +131,32 @@ final class VolatileOperandsTest {
     }
   }
 
+  @Test
+  void standardModeHoldsAnOperandThatItRepeats() throws Exception {
+    open(true);
+    String insert = "INSERT INTO t (v) VALUES (%s) RETURNING v";
+    assertThat(run(insert.formatted("lpad('a', nextval('s'))"))).containsExactly("a");
+    assertThat(run(insert.formatted("lpad(CAST(nextval('s') AS text), 6, 'xy')")))
+        .containsExactly("xyxyx2");
+    assertThat(run(insert.formatted("CAST(round(cbrt(nextval('s') + 24)) AS INT)")))
+        .containsExactly("3");
+    assertThat(run(insert.formatted("nextval('s')"))).containsExactly("4");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void otherRepetitionsAreRefused(boolean standard) throws Exception {
     open(standard);
-    for (String expression :
-        List.of(
-            "lpad('a', nextval('s'))",
-            "lpad(CAST(nextval('s') AS text), 6, 'xy')",
-            "overlay((SELECT v FROM t ORDER BY random() LIMIT 1) PLACING 'x' FROM 2)",
-            "id BETWEEN SYMMETRIC random() AND 3",
-            "cbrt(likely(random()) - 1)",
-            "random() > ALL (SELECT id FROM t)")) {
+    List<String> refused =
+        new ArrayList<>(
+            List.of("id BETWEEN SYMMETRIC random() AND 3", "random() > ALL (SELECT id FROM t)"));
+    if (!standard) {
+      refused.add("lpad('a', nextval('s'))");
+      refused.add("lpad(CAST(nextval('s') AS text), 6, 'xy')");
+      refused.add("overlay((SELECT v FROM t ORDER BY random() LIMIT 1) PLACING 'x' FROM 2)");
+      refused.add("cbrt(likely(random()) - 1)");
+    }
+    for (String expression : refused) {
       assertThatThrownBy(() -> run("UPDATE t SET v = CAST(" + expression + " AS text)"), expression)
           .isInstanceOfSatisfying(
               StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("0AL01"))

@@ -195,7 +195,7 @@ final class StatementTypesTest {
         .containsExactly(false);
   }
 
-  /** Of SQLite's and Lockstep's own, as the documentation lists them. */
+  /** Covers the functions of SQLite and of Lockstep that the documentation lists. */
   @Test
   void everyFunctionHasAType() throws Exception {
     List<String> unknown = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Lines of a file of this package's tests: what is expected, a bar, a statement. */
+/** One line of a resource in {@code /types}: the expected result, a bar, and a statement. */
 record TypeTable(String expected, String sql) {
 
   static List<TypeTable> read(String name) throws IOException {

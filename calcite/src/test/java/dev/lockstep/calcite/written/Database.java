@@ -1,10 +1,18 @@
 package dev.lockstep.calcite.written;
 
+import dev.lockstep.sql.catalog.CatalogRow;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.ObjectId;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.StoredCatalog;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.text.Words;
@@ -14,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A database without a node. It runs each text atomically, as a replica would. */
 final class Database implements AutoCloseable {
@@ -33,6 +42,12 @@ final class Database implements AutoCloseable {
     return database;
   }
 
+  /** Adds the table of users and rights, which every node's database has. */
+  void createAccessTable() throws SQLException {
+    writer.createInternalTable(AccessTable.CREATE_TABLE);
+    analyzer.schemaChanged(writer.schemaVersion());
+  }
+
   Analysis analyze(String sql) throws StatementException, SQLException {
     return analyzer.analyze(sql);
   }
@@ -45,14 +60,25 @@ final class Database implements AutoCloseable {
     apply(analyzer.in(dialect).analyze(sql));
   }
 
+  void run(String sql, ClientOptions options) throws StatementException, SQLException {
+    apply(analyzer.in(options).analyze(sql));
+  }
+
   /** Runs a text as a cluster of log format 3 does. */
   void runWithoutTexts(String sql) throws StatementException, SQLException {
-    apply(new Analysis(analyze(sql).statements()));
+    apply(new Analysis(analyze(sql).statements()), /* storesCatalog= */ false);
   }
 
   void apply(Analysis analysis) throws SQLException {
+    apply(analysis, /* storesCatalog= */ true);
+  }
+
+  private void apply(Analysis analysis, boolean storesCatalog) throws SQLException {
     writer.control("BEGIN");
     try {
+      if (storesCatalog && SqlMode.isStandard(writer.connection())) {
+        ObjectTable.create(writer);
+      }
       for (int i = 0; i < analysis.statements().size(); i++) {
         if (analysis.statements().get(i).access() == null) {
           writer.beginStatement(0, 0, 0);
@@ -61,8 +87,16 @@ final class Database implements AutoCloseable {
           }
         }
         for (String update : analysis.textUpdates().getOrDefault(i, List.of())) {
-          WrittenTexts.update(writer, update);
+          if (WrittenTexts.isUpdate(update)) {
+            WrittenTexts.update(writer, update);
+          } else {
+            ObjectTable.create(writer);
+            ObjectTable.update(writer.connection(), update);
+          }
         }
+      }
+      if (storesCatalog && ObjectTable.exists(writer.connection())) {
+        ObjectTable.reconcile(writer.connection());
       }
       writer.control("COMMIT");
     } catch (SQLException e) {
@@ -91,6 +125,18 @@ final class Database implements AutoCloseable {
       }
     }
     return rows;
+  }
+
+  void updateFile(String sql) throws SQLException {
+    writer.execute(sql);
+  }
+
+  Schema schema() throws SQLException {
+    return new SchemaReader().read(writer.connection());
+  }
+
+  Map<ObjectId, CatalogRow> storedRows() throws SQLException {
+    return StoredCatalog.read(writer.connection());
   }
 
   String text(String name) throws StatementException, SQLException {

@@ -23,6 +23,7 @@ final class DefinitionWarningsTest {
         """
         CREATE TABLE t (id INT PRIMARY KEY, n BIGINT);
         CREATE TABLE u (id INT PRIMARY KEY, n BIGINT);
+        CREATE TABLE orphan (x INT REFERENCES gone);
         CREATE SEQUENCE s;
         CREATE DOMAIN stamp AS BIGINT DEFAULT txid_current();
         CREATE FUNCTION broken() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -68,6 +69,8 @@ final class DefinitionWarningsTest {
           CREATE FUNCTION f() RETURNS BIGINT LANGUAGE sql AS $$ SELECT txid_current() $$ \
             | function f will fail if it reaches line 1: no such function: txid_current
           CREATE PROCEDURE p() LANGUAGE sql AS $$ DELETE FROM missing $$ | no such table: missing
+          CREATE PROCEDURE p() LANGUAGE sql AS $$ INSERT INTO orphan VALUES (1) $$ \
+            | procedure p will fail if it reaches line 1: no such table
           CREATE FUNCTION f(a INT DEFAULT foo()) RETURNS INT LANGUAGE sql AS $$ SELECT a $$ \
             | no such function: foo
           CREATE TABLE a (no SERIAL, x INT) | its column no becomes the key

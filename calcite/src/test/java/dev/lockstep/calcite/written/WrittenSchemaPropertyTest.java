@@ -2,6 +2,9 @@ package dev.lockstep.calcite.written;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -15,8 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * After any sequence of ALTERs, the written texts have no generated code, and running them again
- * gives the same stored schema. {@code -Dlockstep.written.cases} runs more sequences, and {@code
- * -Dlockstep.written.seed} sets the first seed.
+ * gives the same stored schema. The stored catalog agrees with the schema, and no OID changes.
+ * {@code -Dlockstep.written.cases} runs more sequences, and {@code -Dlockstep.written.seed} sets
+ * the first seed.
  */
 final class WrittenSchemaPropertyTest {
   private static final int STEPS = 12;
@@ -67,7 +71,7 @@ final class WrittenSchemaPropertyTest {
   @Test
   void textsRebuildTheSchema() throws Exception {
     int first = Integer.getInteger("lockstep.written.seed", 0);
-    int cases = Integer.getInteger("lockstep.written.cases", 6);
+    int cases = Integer.getInteger("lockstep.written.cases", 7);
     int accepted = 0;
     for (int seed = first; seed < first + cases; seed++) {
       accepted += runSequence(seed);
@@ -82,6 +86,7 @@ final class WrittenSchemaPropertyTest {
       db.run(SCHEMA.formatted(pick(KEYS, random)));
       for (int step = 0; step < STEPS; step++) {
         String alter = alter(db, random);
+        List<Integer> oids = oids(db);
         try {
           db.run(alter);
         } catch (StatementException | SQLException refused) {
@@ -91,10 +96,21 @@ final class WrittenSchemaPropertyTest {
           continue;
         }
         history.add(alter);
+        assertThat(oids(db)).as("seed %s: %s", seed, history).isEqualTo(oids);
+        StoredCatalogTest.checkAgreement(db);
         checkTexts(db, directory.resolve(seed + "-" + step), "seed " + seed + ": " + history);
       }
     }
     return history.size();
+  }
+
+  /** Leaves out the indexes of keys, which come and go. */
+  private static List<Integer> oids(Database db) throws SQLException {
+    return db.schema().objects(Kind.TABLE, Kind.VIEW, Kind.INDEX, Kind.TRIGGER).stream()
+        .filter(object -> object.kind() != Kind.INDEX || object.name().equals("i"))
+        .map(SchemaObject::oid)
+        .sorted()
+        .toList();
   }
 
   private static String alter(Database db, Random random) throws SQLException {
@@ -120,6 +136,16 @@ final class WrittenSchemaPropertyTest {
     assertThat(script).as(history).doesNotContainIgnoringCase("lockstep", "CAST");
     try (Database again = Database.inStandardMode(file)) {
       again.run(script);
+      // A serial type cannot say that its sequence has a former name. A dump renames it, too.
+      for (Sequence kept : db.schema().sequences().all()) {
+        String name =
+            kept.isCounter()
+                ? again.schema().sequences().counterOf(kept.table()).name()
+                : kept.name();
+        if (!name.equals(kept.name())) {
+          again.run("ALTER SEQUENCE " + name + " RENAME TO " + kept.name());
+        }
+      }
       assertThat(storedSchema(again)).as(history).containsExactlyElementsOf(storedSchema(db));
     }
   }

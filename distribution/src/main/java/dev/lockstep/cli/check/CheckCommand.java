@@ -9,7 +9,6 @@ import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Runs a folder of migrations on a throwaway node, and lists the refused statements.",
-      "Exits with 0 if all ran, 1 if not, and 2 if the migrations cannot be read."
+      "Runs a folder of migrations on a throwaway node, and lists what fails now or later.",
+      "Exits with 0 if nothing does, 1 otherwise, and 2 if the migrations cannot be read."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false,
@@ -134,11 +133,15 @@ public final class CheckCommand implements Callable<Integer> {
     // The check goes on after a failed statement, to report all of them.
     String properties = "&autosave=always" + (dialect == null ? "" : "&dialect=" + dialect);
     try (ThrowawayNode node = new ThrowawayNode();
-        Connection connection = DriverManager.getConnection(node.start(sqlMode) + properties)) {
+        Connection connection = ThrowawayNode.connect(node.start(sqlMode) + properties)) {
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));
       }
+      report.willFail(
+          sqlMode == SqlModeFlag.STANDARD
+              ? LateFailures.in(connection, report.announcedFailures())
+              : report.announcedFailures());
     } finally {
       progress.end();
     }

@@ -4,9 +4,11 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,15 +27,20 @@ final class CheckReport {
   private final Map<String, List<String>> consequences = new LinkedHashMap<>();
   private final Map<String, List<String>> warnings = new LinkedHashMap<>();
 
+  /** The warnings that foretell a failure. Only the final schema shows whether they are right. */
+  private final Map<String, List<String>> announced = new LinkedHashMap<>();
+
+  private final List<String> lateFailures = new ArrayList<>();
+
   private int statements;
 
   /** Notes a success. The warning may be null. */
   void ran(Migration.Step step, SQLWarning warning) {
     statements++;
     for (SQLWarning next = warning; next != null; next = next.getNextWarning()) {
-      // A node joins the warnings of a statement. Those of hints have the form "what: instead".
-      for (String message : next.getMessage().split("; (?=[^;]*: )", -1)) {
-        add(warnings, message, step.file() + ":" + step.line());
+      for (String message : LateFailures.split(next)) {
+        String place = step.file() + ":" + step.line();
+        add(LateFailures.isAnnouncedBy(message) ? announced : warnings, message, place);
       }
     }
   }
@@ -55,6 +62,18 @@ final class CheckReport {
     followUps.noteFailure(step.sql());
   }
 
+  Set<String> announcedFailures() {
+    return announced.keySet();
+  }
+
+  /** Notes what will fail on the final schema. */
+  void willFail(Collection<String> messages) {
+    for (String message : messages) {
+      List<String> places = announced.get(message);
+      lateFailures.add(places == null ? message : places.get(places.size() - 1) + ": " + message);
+    }
+  }
+
   private static void add(Map<String, List<String>> places, String message, String place) {
     places.computeIfAbsent(message, first -> new ArrayList<>()).add(place);
   }
@@ -65,21 +84,24 @@ final class CheckReport {
   }
 
   boolean hasFailures() {
-    return !refusals.isEmpty();
+    return !refusals.isEmpty() || !lateFailures.isEmpty();
   }
 
   void printFindings(PrintWriter out) {
     refusals.forEach((message, places) -> print(out, "Refused: " + message, places));
     print(out, "Likely follow-ups of these refusals:", grouped(consequences));
+    print(out, "Defined, but will fail when used:", lateFailures);
     print(out, "Warnings:", grouped(warnings));
   }
 
   String summary(int files) {
     String all = count(statements, "statement") + " in " + count(files, "file");
-    return hasFailures()
-        ? "%s: %s refused, %s."
-            .formatted(all, total(refusals), count(total(consequences), "likely follow-up"))
-        : all + ": none refused.";
+    String refused =
+        refusals.isEmpty()
+            ? "none refused"
+            : total(refusals) + " refused, " + count(total(consequences), "likely follow-up");
+    String late = lateFailures.isEmpty() ? "" : ", " + lateFailures.size() + " will fail when used";
+    return all + ": " + refused + late + ".";
   }
 
   private static int total(Map<String, List<String>> places) {

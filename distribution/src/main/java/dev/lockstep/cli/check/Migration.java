@@ -1,7 +1,7 @@
 package dev.lockstep.cli.check;
 
-import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.SourceText;
+import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.shared.SourceText;
 import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -43,7 +43,7 @@ record Migration(Path file, String text) {
     Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     values.put("flyway:defaultSchema", "main");
     values.put("flyway:database", "main");
-    values.put("flyway:user", "migrations");
+    values.put("flyway:user", ThrowawayNode.ADMINISTRATOR);
     values.put("flyway:table", "flyway_schema_history");
     values.put("flyway:timestamp", "2000-01-01 00:00:00");
     values.put("flyway:filename", file.getFileName().toString());

@@ -14,8 +14,12 @@ import java.util.regex.Pattern;
 final class MigrationTrial {
   private static final Pattern TRANSACTION_CONTROL =
       Pattern.compile(
-          "(?i)(BEGIN|START|COMMIT|END|ROLLBACK)(\\s+(DEFERRED|IMMEDIATE|EXCLUSIVE))?"
+          "(?i)(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)(\\s+(DEFERRED|IMMEDIATE|EXCLUSIVE))?"
               + "(\\s+WORK|\\s+TRANSACTION(\\s+\\w+)?)?(\\s+ISOLATION(\\s+\\w+){2,3})?");
+
+  /** With real schemas, Flyway's plug-in runs this outside a transaction. */
+  private static final Pattern CONCURRENT_INDEX =
+      Pattern.compile("(?i)(CREATE|DROP)\\s+(UNIQUE\\s+)?INDEX\\s+CONCURRENTLY\\b");
 
   private final Connection connection;
   private final CheckReport report;
@@ -35,8 +39,14 @@ final class MigrationTrial {
    */
   void run(Migration migration) throws SQLException {
     List<Migration.Step> steps = migration.steps();
+    boolean hasRealSchemas = Boolean.parseBoolean(connection.getClientInfo("realSchemas"));
     connection.setAutoCommit(
-        steps.stream().allMatch(step -> step.sql().equalsIgnoreCase("VACUUM")));
+        steps.stream()
+            .map(Migration.Step::sql)
+            .allMatch(
+                sql ->
+                    sql.equalsIgnoreCase("VACUUM")
+                        || (hasRealSchemas && CONCURRENT_INDEX.matcher(sql).lookingAt())));
     for (Migration.Step step : steps) {
       try {
         report.ran(step, execute(step.sql()));
@@ -70,7 +80,7 @@ final class MigrationTrial {
   }
 
   private void control(String verb) throws SQLException {
-    if (verb.equals("ROLLBACK")) {
+    if (verb.equals("ROLLBACK") || verb.equals("ABORT")) {
       if (begin == null) {
         connection.rollback();
       } else {

@@ -8,13 +8,20 @@ import dev.lockstep.server.node.NodeStartException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * A node on free loopback ports, whose data is deleted at the end. After Ctrl-C, a shutdown hook
  * does that from its own thread.
  */
 final class ThrowawayNode implements AutoCloseable {
+  static final String ADMINISTRATOR = "throwaway_administrator";
+
   private static final String HOST = "127.0.0.1";
 
   private final TemporaryDirectory directory;
@@ -39,6 +46,19 @@ final class ThrowawayNode implements AutoCloseable {
             node.clientPort(),
             NodeConfig.DEFAULT_DATABASE,
             mode == SqlModeFlag.STANDARD ? "&sqlMode=standard" : "");
+  }
+
+  /**
+   * Creates an administrator, and connects as that user. A database without one would refuse the
+   * roles that migrations create.
+   */
+  static Connection connect(String url) throws SQLException {
+    String password = UUID.randomUUID().toString();
+    try (Connection anonymous = DriverManager.getConnection(url);
+        Statement statement = anonymous.createStatement()) {
+      statement.execute("CREATE USER " + ADMINISTRATOR + " SUPERUSER PASSWORD '" + password + "'");
+    }
+    return DriverManager.getConnection(url, ADMINISTRATOR, password);
   }
 
   private static NodeConfig.Member member() throws IOException {

@@ -78,9 +78,14 @@ final class DevCluster implements AutoCloseable {
    *
    * @param data null for a temporary directory
    * @param standardMode whether to switch a database without tables to the standard SQL mode
+   * @param collation the default that it gets with that switch
    */
   synchronized void start(
-      List<Member> members, Path data, boolean standardMode, WebOptions webOptions)
+      List<Member> members,
+      Path data,
+      boolean standardMode,
+      String collation,
+      WebOptions webOptions)
       throws NodeStartException, IOException {
     addresses = members.stream().map(DevCluster::address).toList();
     Path directory = data == null ? temporaryDirectory() : data;
@@ -94,7 +99,8 @@ final class DevCluster implements AutoCloseable {
                 member ->
                     new NodeConfig(NAME, member.id(), members, directory.resolve(member.id()))
                         .withSecurity(security)
-                        .withStandardMode(standardMode))
+                        .withStandardMode(standardMode)
+                        .withCollation(collation))
             .toList();
     // A node stores its ports in its data directory, so check that all ports are free before any
     // node starts.

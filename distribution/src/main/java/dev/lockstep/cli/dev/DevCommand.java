@@ -5,6 +5,9 @@ import dev.lockstep.server.cli.start.SqlModeFlag;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.web.WebOptions;
+import dev.lockstep.sql.catalog.CollationView;
+import dev.lockstep.sql.catalog.Collations;
+import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -52,6 +55,14 @@ public final class DevCommand implements Callable<Integer> {
       paramLabel = "sqlite|standard",
       description = "SQL mode of a new database. Drizzle needs sqlite. Default: ${DEFAULT-VALUE}.")
   private SqlModeFlag sqlMode;
+
+  @Option(
+      names = "--collation",
+      defaultValue = NodeConfig.DEFAULT_COLLATION,
+      paramLabel = "NAME",
+      description =
+          "Order of texts in a new database, such as und-x-icu. Default: ${DEFAULT-VALUE}.")
+  private String collation;
 
   @Option(
       names = "--data",
@@ -115,6 +126,11 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   private void start(DevCluster cluster) throws NodeStartException, IOException, SQLException {
+    try {
+      NodeConfig.checkCollation(collation, sqlMode == SqlModeFlag.STANDARD);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
     List<NodeConfig.Member> stored = data == null ? List.of() : DevCluster.storedMembers(data);
     if (!stored.isEmpty()) {
       requireUnchanged("--nodes", nodes, stored.size());
@@ -126,6 +142,7 @@ public final class DevCommand implements Callable<Integer> {
         members,
         data,
         stored.isEmpty() && sqlMode == SqlModeFlag.STANDARD,
+        stored.isEmpty() ? collation : NodeConfig.DEFAULT_COLLATION,
         WebOptions.loopback(webPort).withZonedTimestamps(zonedTimestamps));
     greet(cluster, members, prepareDatabase(cluster));
   }
@@ -143,12 +160,23 @@ public final class DevCommand implements Callable<Integer> {
       SqlModeFlag mode =
           SqlModeFlag.valueOf(connection.getClientInfo("sqlMode").toUpperCase(Locale.ROOT));
       requireUnchanged("--sql-mode", sqlMode, mode);
+      requireUnchanged(
+          "--collation", Collations.builtIn(collation).name(), collationOf(connection));
       return sample && SampleShop.loadIfEmpty(connection);
     } catch (SQLInvalidAuthorizationSpecException e) {
       // Login failed because an earlier run created users in this database. Skip the sample.
       requireUnchanged("--sql-mode", sqlMode, cluster.sqlMode());
       return false;
     }
+  }
+
+  private static String collationOf(Connection connection) throws SQLException {
+    return StoredDefinition.ofTypes(connection, "view").stream()
+        .map(CollationView::of)
+        .filter(view -> view != null && view.name().equals(CollationView.DEFAULT))
+        .map(view -> view.collation().name())
+        .findAny()
+        .orElse(NodeConfig.DEFAULT_COLLATION);
   }
 
   private void greet(DevCluster cluster, List<NodeConfig.Member> members, boolean sampleLoaded) {

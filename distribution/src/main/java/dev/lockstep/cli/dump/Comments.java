@@ -1,7 +1,7 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -29,17 +29,17 @@ final class Comments {
         snapshot.list(
             COMMENTS,
             row ->
-                new Comment(
-                    PostgresText.folded(row.getString(1)), row.getString(2), row.getString(3)))) {
+                new Comment(schema.stored(row.getString(1)), row.getString(2), row.getString(3)))) {
       DumpedObject relation = schema.relation(comment.relation());
       if (relation == null) {
         continue;
       }
       Audience audience =
           relation.kind() == SchemaObject.Kind.TABLE ? Audience.BOTH : views.audienceOf(relation);
+      String kind = relation.materialized() == null ? relation.kind().name() : "MATERIALIZED VIEW";
       String subject =
           comment.column() == null
-              ? relation.kind() + " " + relation.quotedName()
+              ? kind + " " + relation.quotedName()
               : "COLUMN " + relation.quotedName() + "." + SqlNames.quoted(comment.column());
       if (audience != null) {
         out.statement(audience, "COMMENT ON " + subject + " IS " + Words.string(comment.text()));

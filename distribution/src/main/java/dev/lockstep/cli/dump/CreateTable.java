@@ -1,13 +1,15 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.DumpedTable.Column;
-import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.importer.dumpformat.ImpliedKey;
+import dev.lockstep.importer.shared.Excerpt;
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.EqualNulls;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -82,6 +84,9 @@ final class CreateTable {
     parts.add(isSerial ? ColumnTypes.serial(type) : type);
     if (sequence != null && sequence.identity() != null) {
       parts.add(sequence.identityClause());
+      if (!sequence.isCounter() && written.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()) {
+        parts.add(ImpliedKey.NOT_A_KEY);
+      }
     } else if (ColumnTypes.isSerial(column) || Sequences.identityOf(column) != null) {
       parts.addAll(isSerial ? List.of() : impliedBySerial(column));
     }
@@ -140,18 +145,30 @@ final class CreateTable {
         || (forPostgres && column != null && ignoresPadding(column, asWritten))) {
       return "";
     }
+    String clock = forPostgres && column != null ? clockDefault(clause, column) : null;
+    if (clock != null) {
+      return "DEFAULT " + clock;
+    }
     String obstacle = forPostgres ? text.obstacleIn(asWritten) : null;
     String place = column == null ? table.name() : table.label(column);
     if (obstacle != null && clause.kind() == TableModel.Kind.GENERATED) {
       report.refused("generated column " + place + ", which uses " + obstacle);
     } else if (obstacle != null) {
-      report.onlyLockstep(ImportReport.shortened(asWritten) + " of " + place);
+      report.onlyLockstep(Excerpt.of(asWritten) + " of " + place);
       if (clause.kind() != TableModel.Kind.PRIMARY_KEY && clause.kind() != TableModel.Kind.UNIQUE) {
         return "";
       }
     }
     String name = LateConstraints.nameClause(clause, written, names);
     return name + rule(clause, column, text.respelled(asWritten), forPostgres);
+  }
+
+  /** Returns null unless the clause fills a text column with the present time in SQLite's way. */
+  private String clockDefault(Clause clause, Column column) {
+    return clause.rule() instanceof Constraint.Default given
+            && ColumnType.of(type(column, true)).kind() == ColumnType.Kind.TEXT
+        ? PostgresText.clockText(written.text(given.value().span()))
+        : null;
   }
 
   /** Whether the clause only makes a CHAR compare as it does anyway in PostgreSQL. */
@@ -181,7 +198,9 @@ final class CreateTable {
     } else if (rule instanceof Constraint.Nullable nullable) {
       return nullable.allowed() ? "NULL" : "NOT NULL";
     }
-    return rule instanceof Constraint.Unique ? "UNIQUE" + columns : asWritten;
+    return rule instanceof Constraint.Unique
+        ? "UNIQUE" + EqualNulls.clauseOf(written.text(clause.span())) + columns
+        : asWritten;
   }
 
   /** The column's type says that it is numbered. */

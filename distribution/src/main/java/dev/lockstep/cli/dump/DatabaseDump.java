@@ -1,10 +1,12 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.cli.importer.core.Counter;
-import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.importer.api.Progress;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.importer.shared.Counter;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.syntax.text.QualifiedName;
+import dev.lockstep.sql.syntax.text.QualifiedText;
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.SQLException;
@@ -21,16 +23,17 @@ final class DatabaseDump {
   private final DumpWriter out;
   private final TableRows rows;
 
-  private DatabaseDump(Snapshot snapshot, Writer writer, Import.Progress progress)
+  private DatabaseDump(Snapshot snapshot, Writer writer, Progress progress)
       throws IOException, SQLException {
     this.snapshot = snapshot;
     this.schema = new DumpedSchema(snapshot, report);
-    this.out = new DumpWriter(writer, snapshot.isStandardMode());
+    this.out =
+        new DumpWriter(writer, snapshot.isStandardMode(), new QualifiedText(schema.schemas()));
     this.rows = new TableRows(snapshot, out, report, progress);
   }
 
   /** Writes a dump, and returns the report for the user. */
-  static String write(Snapshot snapshot, Writer writer, Import.Progress progress)
+  static String write(Snapshot snapshot, Writer writer, Progress progress)
       throws IOException, SQLException {
     DatabaseDump dump = new DatabaseDump(snapshot, writer, progress);
     if (snapshot.isStandardMode()) {
@@ -39,7 +42,7 @@ final class DatabaseDump {
       dump.writeSqliteMode();
     }
     dump.out.finish();
-    return dump.report.text(snapshot.isStandardMode());
+    return QualifiedName.inMessage(dump.report.text(snapshot.isStandardMode()));
   }
 
   private void writeStandardMode() throws IOException, SQLException {
@@ -48,6 +51,8 @@ final class DatabaseDump {
     Tables tables = new Tables(snapshot, schema, text, sequences, out, report);
     Preamble.write(schema, text, out);
     sequences.writeDefinitions(tables.all());
+    ViewsAndRoutines views = new ViewsAndRoutines(snapshot, schema, text, out, report);
+    views.writeCalledBy(schema.all(Kind.TABLE, Kind.INDEX));
     tables.writeDefinitions();
     // A full-text table or an R*Tree often refers to the rows of another table by their rowids.
     boolean keepsRowids = !schema.all(Kind.VIRTUAL_TABLE).isEmpty();
@@ -56,12 +61,18 @@ final class DatabaseDump {
     }
     sequences.writeNextNumbers();
     writeVirtualTables(Audience.LOCKSTEP);
-    new Indexes(snapshot, text, out, report).write(schema.all(Kind.INDEX), tables);
+    Indexes indexes = new Indexes(snapshot, schema, text, out, report);
+    indexes.write(tables);
     new LateConstraints(snapshot, text, tables, out, report).write();
     writeCommon(Audience.LOCKSTEP);
-    ViewsAndRoutines views = new ViewsAndRoutines(snapshot, schema, text, out, report);
     views.write();
     writeRebuilds(Audience.LOCKSTEP);
+    for (DumpedObject view : views.materialized()) {
+      indexes.writeOf(view, views.audienceOf(view));
+      if (view.materialized().canBeRestored(schema.model())) {
+        out.statement(views.audienceOf(view), "REFRESH MATERIALIZED VIEW " + view.quotedName());
+      }
+    }
     Comments.write(snapshot, schema, views, out);
     Triggers.write(schema, views, out, report);
     out.gap();
@@ -100,7 +111,7 @@ final class DatabaseDump {
   private void writeVirtualTables(Audience audience) throws IOException, SQLException {
     for (DumpedObject table : schema.all(Kind.VIRTUAL_TABLE)) {
       out.gap();
-      out.statement(audience, table.stored());
+      out.storedStatement(audience, table.stored());
       rows.writeVirtual(table, audience);
       report.onlyLockstep("virtual table " + table.name());
     }

@@ -1,8 +1,10 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -14,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds the relations and routines that a view or routine uses. */
+/** Finds the relations and routines that an object uses. */
 final class Dependencies {
   private final DumpedSchema schema;
   private final Map<String, List<DumpedObject>> routines = new TreeMap<>(SqlNames.ORDER);
@@ -33,14 +35,21 @@ final class Dependencies {
     Set<String> relations = new TreeSet<>(SqlNames.ORDER);
     Set<String> calls = new TreeSet<>(SqlNames.ORDER);
     if (object.kind() == Kind.VIEW) {
-      addCalls(Words.of(object.written()), calls);
-      addSources(object, relations);
+      addCalls(Words.of(object.query().written()), calls);
+      addSources(object.query(), relations);
+    } else if (object.kind() != Kind.ROUTINE) {
+      addCallsOfExpressions(object, calls);
     } else {
       String definition = object.routineView().definition();
       String body = object.routineView().routine().source();
       for (Words words : List.of(Words.of(definition.replace(body, "")), Words.of(body))) {
         addCalls(words, calls);
         addRelations(words, relations);
+      }
+      // A body has no stored names, and may mean the objects beside its routine.
+      String routine = object.routineView().routineName();
+      for (Set<String> names : List.of(calls, relations)) {
+        names.addAll(names.stream().map(name -> QualifiedName.beside(routine, name)).toList());
       }
       calls.remove(object.routineView().routineName());
     }
@@ -50,11 +59,32 @@ final class Dependencies {
     return used;
   }
 
+  private static void addCallsOfExpressions(DumpedObject object, Set<String> calls)
+      throws SQLException {
+    new TreeWalker<RuntimeException>() {
+      @Override
+      public void expression(Expression node) {
+        if (node.form() == Expression.Form.CALL) {
+          calls.add(node.name());
+        }
+        super.expression(node);
+      }
+    }.statement(object.tree());
+  }
+
   private static void addCalls(Words words, Set<String> calls) {
     for (int i = 0; i < words.size(); i++) {
       if (words.isSymbol(i + 1, '(')) {
-        calls.add(words.unquoted(i));
+        add(words, i, calls);
       }
+    }
+  }
+
+  /** Adds a name both with and without its schema, which may be a second name of public. */
+  private static void add(Words words, int at, Set<String> names) {
+    names.add(words.unquoted(at));
+    if (at > 1 && words.isSymbol(at - 1, '.')) {
+      names.add(new QualifiedName(words.unquoted(at - 2), words.unquoted(at)).stored());
     }
   }
 
@@ -95,8 +125,10 @@ final class Dependencies {
           || (isInFrom && words.isSymbol(i - 1, ','))
           || words.isSymbol(i + 1, '%')
           || (words.isSymbol(i + 1, '.') && words.isSymbol(i + 3, '%'))) {
-        relations.add(
-            words.unquoted(words.isSymbol(i + 1, '.') && !words.isSymbol(i + 3, '%') ? i + 2 : i));
+        add(
+            words,
+            words.isSymbol(i + 1, '.') && !words.isSymbol(i + 3, '%') ? i + 2 : i,
+            relations);
       }
     }
   }

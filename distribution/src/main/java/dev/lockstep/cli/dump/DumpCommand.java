@@ -2,9 +2,9 @@ package dev.lockstep.cli.dump;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
+import dev.lockstep.importer.api.Progress;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.ProgressLine;
@@ -90,7 +90,7 @@ public final class DumpCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     ProgressLine line = new ProgressLine(err, System.console() != null);
     long begin = System.nanoTime();
-    Import.Progress progress =
+    Progress progress =
         (doing, how) -> {
           if (System.nanoTime() - begin > QUIET_NANOS) {
             line.at(doing, how);
@@ -126,7 +126,7 @@ public final class DumpCommand implements Callable<Integer> {
         DatabaseUrl.resolve(url, chosen, properties, spec.commandLine().getErr()), properties);
   }
 
-  private String toStandardOutput(Import.Progress progress) throws IOException, SQLException {
+  private String toStandardOutput(Progress progress) throws IOException, SQLException {
     // Unlike System.out, this stream reports a full disk or a closed pipe.
     Writer out =
         new BufferedWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), UTF_8));
@@ -135,7 +135,7 @@ public final class DumpCommand implements Callable<Integer> {
     }
   }
 
-  private String toFile(Path target, Import.Progress progress) throws IOException, SQLException {
+  private String toFile(Path target, Progress progress) throws IOException, SQLException {
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(target + " exists already");
     }
@@ -164,7 +164,7 @@ public final class DumpCommand implements Callable<Integer> {
     }
   }
 
-  private String writeWithRetries(Path partial, Import.Progress progress)
+  private String writeWithRetries(Path partial, Progress progress)
       throws IOException, SQLException {
     for (int attempt = 1; ; attempt++) {
       try (Snapshot snapshot = snapshot();

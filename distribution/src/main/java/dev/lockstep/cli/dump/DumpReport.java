@@ -1,6 +1,6 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.importer.core.Counts;
+import dev.lockstep.importer.shared.Counts;
 import java.util.Set;
 import java.util.TreeSet;
 

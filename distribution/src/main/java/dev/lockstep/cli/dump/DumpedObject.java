@@ -1,5 +1,6 @@
 package dev.lockstep.cli.dump;
 
+import dev.lockstep.sql.catalog.MaterializedView;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -9,11 +10,21 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 
-/** An object of the model, with what a dump needs to know besides. */
-record DumpedObject(SchemaObject model) {
+/**
+ * An object of the model, with what a dump needs to know besides.
+ *
+ * @param materialized null unless the object is the table of a materialized view
+ */
+record DumpedObject(SchemaObject model, MaterializedView materialized) {
 
+  /** A materialized view counts as a view, since its rows are not dumped. */
   SchemaObject.Kind kind() {
-    return model.kind();
+    return materialized == null ? model.kind() : SchemaObject.Kind.VIEW;
+  }
+
+  /** Returns the object that has the query of a view. */
+  DumpedObject query() {
+    return materialized == null ? this : new DumpedObject(materialized.query(), null);
   }
 
   /** Returns the name in SQLite. */

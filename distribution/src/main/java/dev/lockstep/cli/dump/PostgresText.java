@@ -8,7 +8,10 @@ import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Prepares the expressions and queries of definitions for PostgreSQL. */
 final class PostgresText {
@@ -19,6 +22,15 @@ final class PostgresText {
                   + " json_group_object json_valid julianday printf randomblob strftime total"
                   + " typeof unixepoch zeroblob")
               .split(" "));
+
+  /**
+   * SQLite's usual ways to write the present time, with the templates of {@code to_char} that give
+   * the same texts. Flyway's history table needs the second: without it, no migration is recorded.
+   */
+  private static final Map<String, String> CLOCK_TEMPLATES =
+      Map.of(
+          "datetime('now')", "YYYY-MM-DD HH24:MI:SS",
+          "strftime('%Y-%m-%d %H:%M:%f','now')", "YYYY-MM-DD HH24:MI:SS.MS");
 
   /** The names with capitals that PostgreSQL folds, because they were defined without quotes. */
   private final Set<String> foldedNames = new HashSet<>();
@@ -63,6 +75,30 @@ final class PostgresText {
           String name = words.unquoted(i);
           return SqlNames.quoted(foldedNames.contains(name) ? SqlNames.lower(name) : name);
         });
+  }
+
+  /** Like {@link #obstacleIn}. PostgreSQL's unaccent is not immutable, so no index can have it. */
+  String obstacleInIndex(String keys) {
+    Words words = new Words(keys, ClientTokens.of(keys));
+    for (int i = 0; i < words.size(); i++) {
+      if (SqlNames.same("unaccent", words.unquoted(i)) && words.isSymbol(i + 1, '(')) {
+        return "unaccent()";
+      }
+    }
+    return obstacleIn(keys);
+  }
+
+  /** Returns PostgreSQL's form of an expression that writes the present time, or null. */
+  static String clockText(String expression) {
+    Words words = Words.of(expression);
+    int parentheses = words.isSymbol(0, '(') ? 1 : 0;
+    String template =
+        CLOCK_TEMPLATES.get(
+            IntStream.range(parentheses, words.size() - parentheses)
+                .mapToObj(i -> words.text(i, i + 1))
+                .map(word -> word.startsWith("'") ? word : SqlNames.lower(word))
+                .collect(Collectors.joining()));
+    return template == null ? null : "to_char(now() AT TIME ZONE 'UTC', '" + template + "')";
   }
 
   /** Returns a function or collation in the text that PostgreSQL is known to lack, or null. */

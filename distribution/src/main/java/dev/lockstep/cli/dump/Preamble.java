@@ -1,10 +1,12 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
+import dev.lockstep.sql.syntax.ExclusionIndex;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Writes what tables need: PostgreSQL's settings and extensions, the schema's name, and types. */
+/** Writes what tables need: PostgreSQL's settings and extensions, schemas, collations and types. */
 final class Preamble {
   /** The transaction keeps a dump that fails or is cut off from loading in part. */
   private static final List<String> SETTINGS =
@@ -27,7 +29,8 @@ final class Preamble {
   private static final Map<String, String> EXTENSIONS =
       new TreeMap<>(
           Map.of(
-              "pg_trgm", "(?:word_)?similarity\\s*\\(",
+              "btree_gist", ExclusionIndex.RANGE_KEY + "\\('gist[^']*=",
+              "pg_trgm", "(?:word_)?similarity\\s*\\(|_trgm_ops",
               "pgcrypto", "(?:digest|hmac|crypt|gen_salt|gen_random_bytes)\\s*\\(",
               "unaccent", "unaccent\\s*\\(",
               "uuid-ossp", "uuid_(?:generate_v\\w+|nil|ns_\\w+)\\s*\\("));
@@ -62,7 +65,15 @@ final class Preamble {
       out.statement(Audience.BOTH, "CREATE SCHEMA IF NOT EXISTS " + name);
       out.statement(Audience.POSTGRESQL, "SET search_path = " + name + ", public");
     }
+    for (String name : schema.schemas()) {
+      out.statement(Audience.BOTH, "CREATE SCHEMA " + SqlNames.quoted(name));
+    }
     out.gap();
+    for (DumpedObject collation : schema.all(Kind.COLLATION)) {
+      // PostgreSQL's default is chosen with CREATE DATABASE.
+      boolean isDefault = collation.model().name().equals(CollationView.DEFAULT);
+      out.statement(isDefault ? Audience.LOCKSTEP : Audience.BOTH, collation.written());
+    }
     // A domain may be based on an enum.
     for (String start : List.of("CREATE TYPE", "CREATE DOMAIN")) {
       for (DumpedObject type : schema.all(Kind.TYPE)) {

@@ -1,12 +1,14 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.importer.shared.Counter;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SequenceLimits;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
@@ -39,7 +41,8 @@ final class Sequences {
       long increment,
       long next,
       boolean isCounter,
-      Constraint.Identity identity) {
+      Constraint.Identity identity,
+      SequenceLimits limits) {
     boolean isSerial() {
       return isCounter && identity == null;
     }
@@ -56,13 +59,30 @@ final class Sequences {
     }
 
     String options() {
-      return (start == 1 && increment > 0 ? "" : " START WITH " + start)
-          + (increment == 1 ? "" : " INCREMENT BY " + increment);
+      return (start == 1 && increment > 0 && !hasOwnLimits() ? "" : " START WITH " + start)
+          + (increment == 1 ? "" : " INCREMENT BY " + increment)
+          + (hasOwnLimits() ? " " + limits.options() : "");
+    }
+
+    private boolean hasOwnLimits() {
+      return limits.areEnforced()
+          || (limits.descends() == (increment < 0)
+              && limits.contain(next)
+              && !limits.equals(SequenceLimits.widest(start, increment < 0)));
+    }
+
+    /** Returns the last arguments of {@code setval}. It takes no number beyond the limits. */
+    String position() {
+      return hasOwnLimits() && !limits.contain(next)
+          ? (next - increment) + ", true"
+          : next + ", false";
     }
 
     /** Returns the option that PostgreSQL needs for numbers beyond its usual range, if any. */
     String range() {
-      if (increment > 0) {
+      if (hasOwnLimits()) {
+        return "";
+      } else if (increment > 0) {
         return Math.min(start, next) < 1 ? " MINVALUE " + Math.min(start, next) : "";
       }
       return Math.max(start, next) > -1 ? " MAXVALUE " + Math.max(start, next) : "";
@@ -144,9 +164,8 @@ final class Sequences {
             OWNERS,
             row ->
                 Map.entry(
-                    PostgresText.folded(row.getString(1)),
-                    new Owner(
-                        SqlNames.lower(PostgresText.folded(row.getString(2))), row.getInt(3))))
+                    schema.stored(row.getString(1)),
+                    new Owner(SqlNames.lower(schema.stored(row.getString(2))), row.getInt(3))))
         .forEach(entry -> owners.put(entry.getKey(), entry.getValue()));
     Map<String, Long> counters = new TreeMap<>(SqlNames.ORDER);
     counters(snapshot).forEach(counter -> counters.put(counter.table(), counter.last()));
@@ -154,8 +173,8 @@ final class Sequences {
     tables.forEach(table -> byName.put(table.name(), table));
     for (Map.Entry<String, Long> each :
         snapshot.list(
-            "SELECT sequencename, start_value FROM pg_sequences",
-            row -> Map.entry(row.getString(1), row.getLong(2)))) {
+            "SELECT sequencename, start_value, schemaname FROM pg_sequences",
+            row -> Map.entry(schema.stored(row.getString(3), row.getString(1)), row.getLong(2)))) {
       Owner owner = owners.get(each.getKey());
       DumpedTable table = owner == null ? null : byName.get(owner.table());
       DumpedTable.Column column = table == null ? null : table.columns().get(owner.position() - 1);
@@ -167,7 +186,15 @@ final class Sequences {
         long last = Math.max(counters.getOrDefault(table.name(), 0L), greatestKey(table, column));
         String usual = usualName(table, column, 0);
         String name = SqlNames.same(usual, each.getKey()) ? usual : each.getKey();
-        sequence = new Sequence(name, each.getValue(), 1, last + 1, true, identityOf(column));
+        sequence =
+            new Sequence(
+                name,
+                each.getValue(),
+                1,
+                last + 1,
+                true,
+                identityOf(column),
+                SequenceLimits.widest(each.getValue(), false));
       }
       if (sequence != null) {
         sequences.put(sequence.name(), sequence);
@@ -183,7 +210,13 @@ final class Sequences {
             "SELECT increment_by, next_val FROM " + table.quotedName() + " LIMIT 2",
             row ->
                 new Sequence(
-                    table.postgresName(), start, row.getLong(1), row.getLong(2), false, identity));
+                    table.postgresName(),
+                    start,
+                    row.getLong(1),
+                    row.getLong(2),
+                    false,
+                    identity,
+                    table.model().limits()));
     if (rows.size() != 1) {
       throw new SQLException(
           "the table of sequence " + table.name() + " must have exactly one row");
@@ -201,7 +234,9 @@ final class Sequences {
   }
 
   private static String usualName(DumpedTable table, DumpedTable.Column column, int attempt) {
-    return GeneratedNames.of(table.name(), List.of(column.name()), "seq", attempt);
+    String local = QualifiedName.localPart(table.name());
+    return QualifiedName.beside(
+        table.name(), GeneratedNames.of(local, List.of(column.name()), "seq", attempt));
   }
 
   /** Gives the sequences of a table that was just created their names and owners. */
@@ -241,8 +276,7 @@ final class Sequences {
     out.gap();
     for (Sequence sequence : sequences.values()) {
       out.statement(
-          Audience.BOTH,
-          "SELECT setval(" + literal(sequence) + ", " + sequence.next() + ", false)");
+          Audience.BOTH, "SELECT setval(" + literal(sequence) + ", " + sequence.position() + ")");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import java.sql.Connection;
@@ -48,6 +48,10 @@ final class Snapshot implements AutoCloseable {
     }
     Connection connection = DriverManager.getConnection(url, properties);
     try {
+      if (isStandardMode) {
+        // The dump names the tables of public without their schema.
+        connection.setSchema("public");
+      }
       connection.setAutoCommit(false);
       return new Snapshot(connection, isStandardMode);
     } catch (SQLException e) {

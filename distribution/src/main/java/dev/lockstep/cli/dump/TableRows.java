@@ -1,10 +1,11 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.CopyColumn;
-import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.cli.importer.core.Import;
-import dev.lockstep.cli.importer.sqlite.SchemaObject;
+import dev.lockstep.importer.api.Progress;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.CopyColumn;
+import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.importer.shared.VirtualTable;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -23,9 +24,9 @@ final class TableRows {
   private final Snapshot snapshot;
   private final DumpWriter out;
   private final DumpReport report;
-  private final Import.Progress progress;
+  private final Progress progress;
 
-  TableRows(Snapshot snapshot, DumpWriter out, DumpReport report, Import.Progress progress) {
+  TableRows(Snapshot snapshot, DumpWriter out, DumpReport report, Progress progress) {
     this.snapshot = snapshot;
     this.out = out;
     this.report = report;
@@ -33,8 +34,8 @@ final class TableRows {
   }
 
   /**
-   * Leaves out generated columns. In the standard mode, a table whose rowids must be written has
-   * its rows twice, because PostgreSQL has no column for them.
+   * Leaves out generated columns. In the standard mode, a table has its rows twice if its rowids
+   * must be written, for which PostgreSQL has no column, or if it has {@link LargeObjectRows}.
    *
    * @param keepsRowids whether each row must get the same rowid again
    */
@@ -47,15 +48,20 @@ final class TableRows {
     }
     out.gap();
     String rowid = table.stored().rowidName();
-    if (!keepsRowids || rowid == null || table.stored().rowidAlias() != null) {
-      copy(table.name(), columns, "", Audience.BOTH);
-    } else if (!snapshot.isStandardMode()) {
-      copy(table.name(), withRowid(rowid, columns), "", Audience.BOTH);
-    } else if (isNumberedFromOne(table, rowid)) {
-      copy(table.name(), columns, " ORDER BY " + rowid, Audience.BOTH);
-    } else {
+    boolean needsRowids = keepsRowids && rowid != null && table.stored().rowidAlias() == null;
+    boolean isOrdered = needsRowids && snapshot.isStandardMode() && isNumberedFromOne(table, rowid);
+    String order = isOrdered ? " ORDER BY " + rowid : "";
+    List<Column> forLockstep = needsRowids && !isOrdered ? withRowid(rowid, columns) : columns;
+    LargeObjectRows large = snapshot.isStandardMode() ? LargeObjectRows.of(table, snapshot) : null;
+    if (large != null) {
+      report.changed(large.change());
+      insert(table.name(), columns, large);
+      copy(table.name(), forLockstep, order, Audience.LOCKSTEP);
+    } else if (snapshot.isStandardMode() && forLockstep.size() > columns.size()) {
       copy(table.name(), columns, "", Audience.POSTGRESQL);
-      copy(table.name(), withRowid(rowid, columns), "", Audience.LOCKSTEP);
+      copy(table.name(), forLockstep, "", Audience.LOCKSTEP);
+    } else {
+      copy(table.name(), forLockstep, order, Audience.BOTH);
     }
   }
 
@@ -76,7 +82,7 @@ final class TableRows {
   }
 
   void writeVirtual(DumpedObject table, Audience audience) throws IOException, SQLException {
-    SchemaObject virtual = SchemaObject.of("table", table.name(), table.name(), table.stored());
+    VirtualTable virtual = VirtualTable.of(table.name(), table.stored());
     if (virtual.isWithoutTexts()) {
       throw new SQLException(
           "the full-text table "
@@ -98,10 +104,10 @@ final class TableRows {
 
   /** Fills a full-text table whose texts are in another table or view. */
   void writeRebuild(DumpedObject table, Audience audience) throws IOException, SQLException {
-    SchemaObject virtual = SchemaObject.of("table", table.name(), table.name(), table.stored());
+    VirtualTable virtual = VirtualTable.of(table.name(), table.stored());
     if (virtual.isSearch() && !virtual.hasRows()) {
       String name = SqlNames.quoted(table.name());
-      out.statement(audience, "INSERT INTO " + name + " (" + name + ") VALUES ('rebuild')");
+      out.storedStatement(audience, "INSERT INTO " + name + " (" + name + ") VALUES ('rebuild')");
     }
   }
 
@@ -111,37 +117,77 @@ final class TableRows {
 
   private void copy(String table, List<Column> columns, String order, Audience audience)
       throws IOException, SQLException {
-    String name = SqlNames.quoted(table);
     out.beginRows(
-        audience, name, columns.stream().map(each -> SqlNames.quoted(each.name())).toList());
-    String selected = columns.stream().map(this::selected).collect(Collectors.joining(", "));
+        audience,
+        SqlNames.quoted(table),
+        columns.stream().map(each -> SqlNames.quoted(each.name())).toList());
     ValueCheck check = new ValueCheck(table, report);
-    long count = 0;
-    try (Statement statement = snapshot.statement();
-        ResultSet rows = statement.executeQuery("SELECT " + selected + " FROM " + name + order)) {
-      while (rows.next()) {
-        List<String> fields = new ArrayList<>(columns.size());
-        int index = 1;
-        for (Column column : columns) {
-          Object value = value(rows, index, column.kind());
-          if (value != null && audience != Audience.LOCKSTEP) {
-            check.examine(value, column.name(), column.declaration(), column.kind());
+    RowWriter writer =
+        values -> {
+          List<String> fields = new ArrayList<>(columns.size());
+          for (Column column : columns) {
+            Object value = values.get(fields.size());
+            if (value != null && audience != Audience.LOCKSTEP) {
+              check.examine(value, column.name(), column.declaration(), column.kind());
+            }
+            fields.add(column.kind().encode(value));
           }
-          fields.add(column.kind().encode(value));
-          index += column.kind().isMixed() ? 2 : 1;
-        }
-        out.row(fields);
-        if (++count % PROGRESS_ROWS == 0) {
-          progress.at("table " + table, ": " + count + " rows");
-        }
-      }
-    } catch (SQLException e) {
-      throw new SQLException("table " + table + ": " + e.getMessage(), e.getSQLState(), e);
-    }
+          out.row(fields);
+        };
+    long count = eachRow(table, columns, order, writer);
     out.endRows();
     if (audience != Audience.POSTGRESQL) {
       report.dumped(count);
     }
+  }
+
+  /** Writes the rows for PostgreSQL as statements, since COPY cannot create large objects. */
+  private void insert(String table, List<Column> columns, LargeObjectRows large)
+      throws IOException, SQLException {
+    List<String> names = columns.stream().map(Column::name).toList();
+    ValueCheck check = new ValueCheck(table, report);
+    RowWriter writer =
+        values -> {
+          for (int i = 0; i < values.size(); i++) {
+            Column column = columns.get(i);
+            if (values.get(i) != null && !large.columns().contains(column.name())) {
+              check.examine(values.get(i), column.name(), column.declaration(), column.kind());
+            }
+          }
+          out.statement(Audience.POSTGRESQL, large.insert(names, values));
+        };
+    eachRow(table, columns, "", writer);
+  }
+
+  private interface RowWriter {
+    void write(List<Object> values) throws IOException;
+  }
+
+  /** Returns the number of rows. */
+  private long eachRow(String table, List<Column> columns, String order, RowWriter writer)
+      throws IOException, SQLException {
+    String selected = columns.stream().map(this::selected).collect(Collectors.joining(", "));
+    String query = "SELECT " + selected + " FROM " + SqlNames.quoted(table) + order;
+    String subject = "table " + QualifiedName.inMessage(table);
+    long count = 0;
+    try (Statement statement = snapshot.statement();
+        ResultSet rows = statement.executeQuery(query)) {
+      while (rows.next()) {
+        List<Object> values = new ArrayList<>(columns.size());
+        int index = 1;
+        for (Column column : columns) {
+          values.add(value(rows, index, column.kind()));
+          index += column.kind().isMixed() ? 2 : 1;
+        }
+        writer.write(values);
+        if (++count % PROGRESS_ROWS == 0) {
+          progress.at(subject, ": " + count + " rows");
+        }
+      }
+    } catch (SQLException e) {
+      throw new SQLException(subject + ": " + e.getMessage(), e.getSQLState(), e);
+    }
+    return count;
   }
 
   /** In SQLite's mode, the plus sign hides the declared type, by which the driver converts. */

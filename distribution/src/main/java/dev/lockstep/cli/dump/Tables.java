@@ -1,7 +1,7 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.syntax.Constraint;

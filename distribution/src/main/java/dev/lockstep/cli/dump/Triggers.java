@@ -1,7 +1,7 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
@@ -31,10 +31,18 @@ final class Triggers {
       FunctionTrigger trigger = view.trigger();
       DumpedObject function = schema.relation(RoutineView.nameOf(trigger.function()));
       Audience audience = function == null ? Audience.BOTH : views.audienceOf(function);
-      if (audience != Audience.BOTH) {
+      DumpedObject target = schema.relation(trigger.table());
+      Audience ofTarget = target.kind() == Kind.VIEW ? views.audienceOf(target) : Audience.BOTH;
+      if (ofTarget == null) {
+        report.leftOut("trigger " + trigger.name() + " of view " + target.name());
+        continue;
+      } else if (ofTarget != Audience.BOTH) {
+        audience = ofTarget;
+        report.onlyLockstep("trigger " + trigger.name() + " of view " + target.name());
+      } else if (audience != Audience.BOTH) {
         report.onlyLockstep("trigger " + trigger.name() + ", which uses " + trigger.function());
       }
-      write(view, schema.relation(trigger.table()).postgresName(), audience, out);
+      write(view, target.postgresName(), audience, out);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.CopyColumn;
+import dev.lockstep.importer.dumpformat.CopyColumn;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.dump;
 
-import dev.lockstep.cli.dump.format.Audience;
-import dev.lockstep.cli.dump.format.DumpWriter;
-import dev.lockstep.cli.dump.format.RoutineSignature;
+import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.importer.dumpformat.RoutineSignature;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
@@ -11,6 +11,7 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,8 @@ final class ViewsAndRoutines {
   private final DumpWriter out;
   private final DumpReport report;
   private final Set<DumpedObject> visited = new HashSet<>();
+
+  private final List<DumpedObject> materialized = new ArrayList<>();
 
   /** Who gets each object that is in the dump. */
   private final Map<DumpedObject, Audience> audiences = new HashMap<>();
@@ -55,6 +58,23 @@ final class ViewsAndRoutines {
     }
   }
 
+  /** Writes the functions that tables or indexes call, which must exist before those. */
+  void writeCalledBy(List<DumpedObject> callers) throws IOException, SQLException {
+    for (DumpedObject caller : callers) {
+      for (DumpedObject used : dependencies.of(caller)) {
+        if (used.kind() == Kind.ROUTINE && visited.add(used)) {
+          writeCalledBy(List.of(used));
+          writeRoutine(used, null);
+        }
+      }
+    }
+  }
+
+  /** Returns the materialized views in the dump, each after those that it reads. */
+  List<DumpedObject> materialized() {
+    return materialized;
+  }
+
   private void write(DumpedObject object) throws IOException, SQLException {
     if (!visited.add(object)) {
       return;
@@ -70,7 +90,9 @@ final class ViewsAndRoutines {
         obstacle = nameOf(used);
       }
     }
-    if (object.kind() == Kind.VIEW) {
+    if (object.materialized() != null) {
+      writeMaterialized(object, obstacle);
+    } else if (object.kind() == Kind.VIEW) {
       writeView(object, obstacle);
     } else {
       writeRoutine(object, obstacle);
@@ -103,6 +125,23 @@ final class ViewsAndRoutines {
     } else {
       out.statement(audience, sql);
     }
+  }
+
+  private void writeMaterialized(DumpedObject view, String usedObstacle)
+      throws IOException, SQLException {
+    DumpedObject source = view.query();
+    if (columnsOf(source).isEmpty()) {
+      return;
+    }
+    String query = ((Definition.CreateView) source.tree()).query().span().in(source.written());
+    DumpedTable table = DumpedTable.read(view);
+    String columns = table.list(table.columns().stream().map(DumpedTable.Column::name).toList());
+    out.gap();
+    out.statement(
+        choose(view, "view", usedObstacle == null ? text.obstacleIn(query) : usedObstacle),
+        "CREATE MATERIALIZED VIEW %s %s AS %s WITH NO DATA"
+            .formatted(view.quotedName(), columns, text.respelled(query)));
+    materialized.add(view);
   }
 
   /** Returns no columns for a view that has lost a table, and reports it. */

@@ -7,6 +7,7 @@ import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.jdbc.ChangedRow;
 import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -168,7 +169,7 @@ final class TailCommand implements Callable<Integer> {
             Long.toString(change.position()),
             TIME.format(change.time()),
             operation,
-            change.table(),
+            QualifiedName.inMessage(change.table()),
             rows));
   }
 

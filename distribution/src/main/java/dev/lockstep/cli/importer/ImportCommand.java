@@ -1,18 +1,13 @@
 package dev.lockstep.cli.importer;
 
-import dev.lockstep.cli.dump.format.DumpFrame;
-import dev.lockstep.cli.importer.core.DialectConnection;
-import dev.lockstep.cli.importer.core.Import;
-import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.core.ImportOptions;
-import dev.lockstep.cli.importer.csv.CsvFlags;
-import dev.lockstep.cli.importer.csv.RowImport;
-import dev.lockstep.cli.importer.own.OwnDumpImport;
-import dev.lockstep.cli.importer.script.DumpFlags;
-import dev.lockstep.cli.importer.script.StatementImport;
-import dev.lockstep.cli.importer.sqlite.TableImport;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
+import dev.lockstep.importer.Importer;
+import dev.lockstep.importer.api.CsvOptions;
+import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.api.ImportOptions;
+import dev.lockstep.importer.api.ImportRequest;
+import dev.lockstep.importer.api.WrongOptionsException;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.cli.admin.NewNodeFlags;
@@ -22,17 +17,13 @@ import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.runtime.NewCluster;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.sql.file.ForeignFile;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,7 +34,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The command {@code lockstep import}, which chooses the kind of import from the file. */
+/** The command {@code lockstep import}, which fills a running cluster or founds a new one. */
 @Command(
     name = "import",
     description = {
@@ -59,6 +50,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  lockstep import my.db --data data/n1 --cluster shop --node n1 --address db1:7410:7400",
       "  lockstep import my.db db1:7400/shop",
+      "  pg_dump shop | lockstep import - db1:7400/shop --strict",
       "  lockstep import artists.csv db1:7400/shop --table artist"
     },
     mixinStandardHelpOptions = true,
@@ -74,11 +66,16 @@ public final class ImportCommand implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int DATA_DIRECTORY = 4;
   private static final long QUIET_NANOS = 2_000_000_000L;
-  private static final String SQLITE_HEAD = "SQLite format 3\0";
 
   @Spec private CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "What to import.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "What to import, also compressed by gzip; - is the standard input.")
+  private Path given;
+
+  /** The file to read: the given one, or a temporary copy. */
   private Path file;
 
   @Parameters(
@@ -131,7 +128,7 @@ public final class ImportCommand implements Callable<Integer> {
           "give the URL of a running cluster, or a new node by --data, --cluster, --node and"
               + " --address");
     }
-    if (!Files.exists(file) && file.toString().matches("(?is)jdbc:.*|.*[?&;]password=.*")) {
+    if (!Files.exists(given) && given.toString().matches("(?is)jdbc:.*|.*[?&;]password=.*")) {
       // The message omits the argument, which may contain a password.
       throw wrong("the file comes first, then the URL");
     }
@@ -149,32 +146,53 @@ public final class ImportCommand implements Callable<Integer> {
 
   private int run() {
     ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
-    try {
-      String done = url == null ? found(progress) : send(progress);
-      progress.end();
-      spec.commandLine().getOut().println(done);
-      return 0;
-    } catch (ParameterException e) {
-      throw e;
-    } catch (NodeStartException e) {
-      return failed(
-          progress, e, e.reason() == NodeStartException.Reason.FAILED ? FAILED : DATA_DIRECTORY);
-    } catch (IOException | SQLException | ImportException | RuntimeException e) {
-      return failed(progress, e, FAILED);
+    try (InputFile input = InputFile.open(given, System.in)) {
+      return run(input, progress);
+    } catch (IOException e) {
+      return failed(progress, e.getMessage(), FAILED);
     }
   }
 
-  private int failed(ProgressLine progress, Exception e, int exitCode) {
+  private int run(InputFile input, ProgressLine progress) {
+    file = input.path();
+    try {
+      String done = url == null ? found(progress) : send(progress);
+      progress.end();
+      spec.commandLine().getOut().println(input.withGivenName(done));
+      return 0;
+    } catch (ParameterException e) {
+      throw e;
+    } catch (NodeStartException
+        | IOException
+        | SQLException
+        | ImportException
+        | RuntimeException e) {
+      boolean isDirectoryTaken =
+          e instanceof NodeStartException start
+              && start.reason() != NodeStartException.Reason.FAILED;
+      return failed(
+          progress, input.withGivenName(explained(e)), isDirectoryTaken ? DATA_DIRECTORY : FAILED);
+    }
+  }
+
+  private static String explained(Exception e) {
+    boolean lacksDatabase =
+        e instanceof SQLException sql
+            && SqlState.INVALID_CATALOG_NAME.code().equals(sql.getSQLState());
+    return (e.getMessage() == null ? e.toString() : e.getMessage())
+        + (lacksDatabase
+            ? "\nTo import into a new database, first run CREATE DATABASE with 'lockstep sql'."
+            : "");
+  }
+
+  private int failed(ProgressLine progress, String message, int exitCode) {
     progress.end();
-    spec.commandLine()
-        .getErr()
-        .println("lockstep: " + (e.getMessage() == null ? e.toString() : e.getMessage()));
+    spec.commandLine().getErr().println("lockstep: " + message);
     return exitCode;
   }
 
   private String found(ProgressLine progress) throws IOException, SQLException, NodeStartException {
-    requireFile();
-    if (!isDatabase()) {
+    if (!Importer.isSqliteFile(file)) {
       throw new BackupException(file + " is not a SQLite file; only one can become a new cluster");
     }
     NodeConfig config;
@@ -223,92 +241,36 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
-    requireFile();
     Properties properties = login.properties();
-    // The import goes on after some errors, whatever the URL of an application says.
-    properties.setProperty("autosave", "always");
     if (DatabaseUrl.hasPostgresDialect(url)) {
       // The rows must not depend on this machine's time zone, nor their names on the dialect.
       properties.setProperty("dialect", "lockstep");
       properties.setProperty("sqlMode", "standard");
     }
-    if (csv.rawValues) {
-      // Without this property, the driver rejects numbers that SQLite would round.
-      properties.setProperty("decimals", "rounded");
-    }
     String resolved =
         DatabaseUrl.resolve(url, node.database(), properties, spec.commandLine().getErr());
-    try (DialectConnection dialect = new DialectConnection(resolved, properties)) {
-      return send(source(dialect), resolved, properties, progress);
-    }
-  }
-
-  private static String send(
-      Import source, String resolved, Properties properties, ProgressLine progress)
-      throws IOException, SQLException, ImportException {
-    try (Connection connection = DriverManager.getConnection(resolved, properties)) {
+    try (Importer importer = Importer.open(request(), resolved, properties)) {
       // Report progress only after QUIET_NANOS, so that a short import prints none.
       long begin = System.nanoTime();
-      return source.run(
-          connection,
+      return importer.run(
           (doing, how) -> {
             if (System.nanoTime() - begin > QUIET_NANOS) {
               progress.at(doing, how);
             }
           });
+    } catch (WrongOptionsException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
   }
 
-  private Import source(DialectConnection dialect) throws IOException {
-    if (DumpFrame.isDump(file)) {
-      if (dump.isGiven() || table != null || csv.fromLine > 1) {
-        throw wrong(
-            file + " is a script of 'lockstep dump', which is imported as a whole and as it is");
-      }
-      return new OwnDumpImport(file, dialect);
-    }
-    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    boolean isCsv = table != null || name.endsWith(".csv") || name.endsWith(".tsv");
-    if (dump.isGiven() && (isCsv || isDatabase())) {
-      throw wrong("--dialect and --large-objects are for SQL files only");
-    }
-    ImportOptions options = new ImportOptions(encoding, acceptDanglingRows, acceptDataLoss);
-    if (isDatabase()) {
-      if (table != null) {
-        throw wrong(
-            "--table is for CSV files, and "
-                + file
-                + " is a SQLite file: all its tables would be"
-                + " imported");
-      }
-      return new TableImport(file, options);
-    }
-    if (isCsv) {
-      try {
-        csv.check();
-      } catch (IllegalArgumentException e) {
-        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-      }
-      return new RowImport(
-          file, options, csv, table == null ? name.substring(0, name.length() - 4) : table);
-    }
-    return new StatementImport(file, options, dump, csv.fromLine, dialect);
-  }
-
-  private void requireFile() throws BackupException {
-    if (Files.isDirectory(file)) {
-      throw new BackupException(file + " is a directory; name a file in it");
-    }
-    if (!Files.isRegularFile(file)) {
-      throw new BackupException("there is no file " + file);
-    }
-  }
-
-  private boolean isDatabase() throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(SQLITE_HEAD.length()), StandardCharsets.ISO_8859_1)
-          .equals(SQLITE_HEAD);
-    }
+  private ImportRequest request() {
+    CsvOptions rows = csv.options();
+    return new ImportRequest(
+        file,
+        table,
+        new ImportOptions(encoding, acceptDanglingRows, acceptDataLoss),
+        rows,
+        dump.options(url, rows.fromLine()));
   }
 
   private ParameterException wrong(String why) {

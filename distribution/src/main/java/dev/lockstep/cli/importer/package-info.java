@@ -1,2 +1,4 @@
-/** The command {@code lockstep import}; each kind of file has its own subpackage. */
+/**
+ * The command {@code lockstep import} and its options. The module {@code importer} does the work.
+ */
 package dev.lockstep.cli.importer;

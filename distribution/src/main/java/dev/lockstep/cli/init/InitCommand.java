@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
 public final class InitCommand implements Callable<Integer> {
   private static final int DAYS_MAX = 3_650;
   private static final List<String> CREATION_OPTIONS =
-      List.of("--database", "--sql-mode", "--archive");
+      List.of("--database", "--sql-mode", "--collation", "--archive");
 
   @Spec private CommandSpec spec;
 
@@ -71,6 +71,13 @@ public final class InitCommand implements Callable<Integer> {
       paramLabel = "sqlite|standard",
       description = "SQL mode of the database. Default: ${DEFAULT-VALUE}.")
   private SqlModeFlag sqlMode;
+
+  @Option(
+      names = "--collation",
+      defaultValue = NodeConfig.DEFAULT_COLLATION,
+      paramLabel = "NAME",
+      description = "Order of texts in the database, such as und-x-icu. Default: ${DEFAULT-VALUE}.")
+  private String collation;
 
   @Option(
       names = "--archive",
@@ -132,7 +139,8 @@ public final class InitCommand implements Callable<Integer> {
     } else if (add) {
       steps.afterAddition(cluster.add(hosts));
     } else {
-      SharedSettings shared = new SharedSettings(database, database, sqlMode.toString(), archive);
+      SharedSettings shared =
+          new SharedSettings(database, database, sqlMode.toString(), collation, archive);
       steps.afterCreation(shared, cluster.create(shared, hosts));
     }
     steps.out().flush();

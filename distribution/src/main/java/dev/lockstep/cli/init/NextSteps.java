@@ -104,7 +104,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
   /**
    * Prints the commands that bring a node's files to its machine.
    *
-   * @param program a space and the name of the program's archive, or empty if it is installed
+   * @param program a space and the name of the distribution, or empty if it is installed
    */
   private void printInstallation(NodeDirectory directory, String program) {
     String host = directory.node().host();

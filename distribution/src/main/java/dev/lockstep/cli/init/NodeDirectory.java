@@ -27,6 +27,7 @@ record NodeDirectory(Path path, Member node) {
       cluster = %s
       database = %s
       sql-mode = %s
+      collation = %s
       node = %s
       address = %s
       # A node without data waits for these nodes, and joins them. No setting founds a cluster.
@@ -81,6 +82,7 @@ record NodeDirectory(Path path, Member node) {
         shared.cluster(),
         shared.database(),
         shared.sqlMode(),
+        shared.collation(),
         node.id(),
         address(node),
         Hosts.clientAddresses(join),
@@ -103,7 +105,8 @@ record NodeDirectory(Path path, Member node) {
   private static String unit(SharedSettings shared) throws IOException {
     String unit = resource(UNIT);
     return shared.archivesToDirectory()
-        ? unit.replace("#ReadWritePaths=/backup", "ReadWritePaths=" + shared.archive())
+        ? unit.replace(
+            "#ReadWritePaths=/backup", "ReadWritePaths=" + quotedForSystemd(shared.archive()))
         : unit;
   }
 
@@ -111,5 +114,9 @@ record NodeDirectory(Path path, Member node) {
     try (InputStream in = NodeDirectory.class.getResourceAsStream(name)) {
       return new String(in.readAllBytes(), UTF_8);
     }
+  }
+
+  private static String quotedForSystemd(String path) {
+    return path.contains(" ") ? '"' + path + '"' : path;
   }
 }

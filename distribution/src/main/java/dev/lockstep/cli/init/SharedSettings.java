@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
  *
  * @param archive the directory or URL of the continuous archive; empty for none
  */
-record SharedSettings(String cluster, String database, String sqlMode, String archive) {
-  /** An absolute path that needs no quoting in a unit of systemd. */
-  private static final Pattern PLAIN_PATH = Pattern.compile("(/[\\w.@+-]+)+/?");
+record SharedSettings(
+    String cluster, String database, String sqlMode, String collation, String archive) {
+  /** An absolute path that a unit of systemd and a settings file can hold without escapes. */
+  private static final Pattern PLAIN_PATH = Pattern.compile("/[^\\p{Cntrl}\"'\\\\%:]+(?<! )");
 
   /** The directories that the unit hides from the node, with ProtectHome and PrivateTmp. */
   private static final List<String> HIDDEN =
@@ -27,6 +28,7 @@ record SharedSettings(String cluster, String database, String sqlMode, String ar
         node.value("--cluster").orElse(""),
         node.value("--database").orElse(NodeConfig.DEFAULT_DATABASE),
         node.value("--sql-mode").orElse(SqlModeFlag.SQLITE.toString()),
+        node.value("--collation").orElse(NodeConfig.DEFAULT_COLLATION),
         node.value("--archive").orElse(""));
   }
 
@@ -42,12 +44,16 @@ record SharedSettings(String cluster, String database, String sqlMode, String ar
   void check(Member node) {
     NodeConfig.checkName("database", database);
     NodeConfig.checkName("cluster", cluster);
+    NodeConfig.checkCollation(collation, isStandardMode());
     if (StoreLocation.isUrl(archive)) {
       StoreLocation.parse(archive);
     } else if (archivesToDirectory()) {
       if (!PLAIN_PATH.matcher(archive).matches()) {
         throw new IllegalArgumentException(
-            "--archive is s3://BUCKET/PATH, or an absolute path of letters, digits and ._@+-");
+            "--archive "
+                + archive
+                + ": expected s3://BUCKET/PATH, or an absolute path without quotes and without \\ %"
+                + " :");
       }
       if (!Hosts.isLocal(node)
           && HIDDEN.stream().anyMatch(Path.of(archive).normalize()::startsWith)) {

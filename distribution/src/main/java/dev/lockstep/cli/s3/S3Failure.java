@@ -60,7 +60,7 @@ final class S3Failure {
       }
       case "InvalidObjectState" -> {
         return what
-            + " is in an archive of the store, such as Glacier, "
+            + " is in cold storage, such as Glacier, "
             + said
             + ": have the store restore it first, which takes hours, and try again";
       }

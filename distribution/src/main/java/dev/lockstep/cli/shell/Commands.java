@@ -1,10 +1,12 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.importer.core.ImportException;
-import dev.lockstep.cli.importer.csv.RowImport;
 import dev.lockstep.cli.login.DatabaseUrl;
+import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.shared.TypedNames;
+import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.legacy.schema.SchemaView;
 import dev.lockstep.sql.legacy.schema.TypeView;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,6 +36,7 @@ final class Commands {
     ROUTINES("\\df", "", "functions and procedures"),
     SOURCE("\\sf", "ROUTINE", "the definition of a function or procedure"),
     INDEXES("\\di", "", "indexes"),
+    SCHEMAS("\\dn", "", "schemas"),
     DATABASES("\\l", "", "databases"),
     CONNECT("\\c", "[DATABASE]", "connect to another database, with the same login"),
     NODES(
@@ -77,20 +80,29 @@ final class Commands {
           Map.entry("desc", Name.DESCRIBE));
 
   private static final String OBJECTS =
-      "SELECT name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
+      "SELECT "
+          + TypedNames.shown("name")
+          + " AS name, type FROM sqlite_schema WHERE type IN (%s) AND name NOT LIKE 'sqlite\\_%%'"
           + " ESCAPE '\\' AND name NOT GLOB '"
           + TypeView.PREFIX
+          + "*' AND name NOT GLOB '"
+          + CollationView.PREFIX
           + "*' AND name NOT GLOB '"
           + RoutineView.ROUTINE_PREFIX
           + "*' AND name NOT GLOB '"
           + RoutineView.TRIGGER_PREFIX
+          + "*' AND name NOT GLOB '"
+          + SchemaView.PREFIX
           + "*' AND name <> '"
           + SchemaNameView.NAME
-          + "' ORDER BY name";
+          + "' ORDER BY 1";
 
   private static final String TYPES =
-      "SELECT substr(name, %s) AS name, sql AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1"
-          .formatted(TypeView.PREFIX.length() + 1, TypeView.PREFIX);
+      "SELECT %s AS name, %s AS definition FROM sqlite_schema WHERE name GLOB '%s*' ORDER BY 1"
+          .formatted(
+              TypedNames.shown("substr(name, " + (TypeView.PREFIX.length() + 1) + ")"),
+              "iif(instr(name, '∷'), replace(sql, '∷', '\".\"'), sql)",
+              TypeView.PREFIX);
 
   private final Shell shell;
 
@@ -116,12 +128,16 @@ final class Commands {
       case ROUTINES -> new RoutineDescriptions(shell).printList();
       case SOURCE ->
           new RoutineDescriptions(shell)
-              .printDefinition(
-                  unquoted(required(Name.SOURCE, rest).replaceFirst("\\s*\\(.*\\)$", "")));
+              .printDefinition(required(Name.SOURCE, rest).replaceFirst("\\s*\\(.*\\)$", ""));
       case INDEXES ->
           shell.query(
-              "SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
+              "SELECT "
+                  + TypedNames.shown("name")
+                  + " AS name, "
+                  + TypedNames.shown("tbl_name")
+                  + " AS \"table\" FROM sqlite_schema WHERE type = 'index'"
                   + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY tbl_name, name");
+      case SCHEMAS -> schemas();
       case DATABASES -> databases();
       case CONNECT -> connect(unquoted(rest));
       case NODES -> nodes();
@@ -131,13 +147,21 @@ final class Commands {
       case RUN -> runFile(Path.of(required(Name.RUN, rest)));
       case IMPORT -> {
         List<String> arguments = two(Name.IMPORT, rest);
-        importRows(Path.of(arguments.get(0)), unquoted(arguments.get(1)));
+        importRows(Path.of(arguments.get(0)), arguments.get(1));
       }
       case EXPORT -> {
         List<String> arguments = two(Name.EXPORT, rest);
         export(Path.of(arguments.get(0)), arguments.get(1));
       }
     }
+  }
+
+  private void schemas() throws SQLException {
+    RowPrinter printer = shell.format().printer(shell.out());
+    List<String> names = new TypedNames(shell.connection()).schema().schemas();
+    printer.columns(List.of("name"));
+    names.stream().sorted().forEach(name -> printer.row(List.of(name)));
+    printer.end();
   }
 
   private void databases() throws SQLException {
@@ -249,7 +273,7 @@ final class Commands {
     if (given.isEmpty()) {
       shell.query(OBJECTS.formatted("'table', 'view'"));
     } else {
-      new TableDescription(shell, unquoted(given)).print();
+      new TableDescription(shell, given).print();
     }
   }
 
@@ -285,9 +309,9 @@ final class Commands {
   }
 
   private void importRows(Path file, String table) throws SQLException, CommandException {
-    Progress progress = new Progress(shell.terminal(), System.nanoTime());
+    ProgressBar progress = new ProgressBar(shell.terminal(), System.nanoTime());
     try {
-      String done = shell.run(new RowImport(file, table), progress);
+      String done = shell.importCsv(file, table, progress);
       progress.end();
       shell.out().println(done);
     } catch (ImportException e) {

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
@@ -77,10 +79,14 @@ final class NameCompleter implements Completer, AutoCloseable {
 
   /** Returns the candidates for the cursor position; the line editor filters them by prefix. */
   Collection<String> suggest(String before, String word, String statement) {
-    int dot = word.indexOf('.');
+    int dot = word.lastIndexOf('.');
     if (dot > 0) {
-      String table = word.substring(0, dot);
-      return columnsOf(table, statement).stream().map(column -> table + "." + column).toList();
+      String qualifier = word.substring(0, dot);
+      return Stream.concat(
+              columnsOf(qualifier, statement).stream().map(column -> qualifier + "." + column),
+              columns.keySet().stream()
+                  .filter(table -> table.regionMatches(true, 0, word, 0, dot + 1)))
+          .toList();
     }
     if (BEFORE_TABLE.matcher(before).matches()) {
       return columns.keySet();
@@ -128,13 +134,16 @@ final class NameCompleter implements Completer, AutoCloseable {
         connection = source.connect();
       }
       Map<String, Set<String>> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      try (ResultSet names =
-          connection.getMetaData().getColumns(null, connection.getSchema(), "%", "%")) {
+      String current = connection.getSchema();
+      try (ResultSet names = connection.getMetaData().getColumns(null, null, "%", "%")) {
         while (names.next()) {
-          String table = names.getString("TABLE_NAME");
+          String schema = names.getString("TABLE_SCHEM");
+          String name = QualifiedName.inMessage(names.getString("TABLE_NAME"));
+          String table =
+              schema.equals(current) || schema.equals("main") ? name : schema + "." + name;
           if (!table.startsWith("sqlite_")) {
             found
-                .computeIfAbsent(table, name -> new LinkedHashSet<>())
+                .computeIfAbsent(table, key -> new LinkedHashSet<>())
                 .add(names.getString("COLUMN_NAME"));
           }
         }

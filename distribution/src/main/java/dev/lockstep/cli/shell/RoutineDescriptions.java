@@ -1,10 +1,11 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.importer.shared.TypedNames;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.legacy.schema.RoutineView;
-import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineText;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -15,11 +16,17 @@ import java.util.stream.Collectors;
 /** Shows routines and function triggers. */
 final class RoutineDescriptions {
   private final Shell shell;
+  private final TypedNames names;
   private final Routines routines;
 
   RoutineDescriptions(Shell shell) throws SQLException {
+    this(shell, new TypedNames(shell.connection()));
+  }
+
+  RoutineDescriptions(Shell shell, TypedNames names) {
     this.shell = shell;
-    this.routines = new SchemaReader().readFromNode(shell.connection()).routines();
+    this.names = names;
+    this.routines = names.schema().routines();
   }
 
   void printList() {
@@ -29,25 +36,27 @@ final class RoutineDescriptions {
       RoutineText text = new RoutineText(routine);
       printer.row(
           List.of(
-              routine.name(),
+              QualifiedName.inMessage(routine.name()),
               SqlNames.lower(routine.kind().name()),
-              text.parameters(),
-              text.result(),
+              names.inSql(text.parameters()),
+              names.inSql(text.result()),
               Objects.toString(routines.objectOf(routine).comment(), "")));
     }
     printer.end();
   }
 
   /** Prints a statement for each routine of a name, which can be edited and run again. */
-  void printDefinition(String name) throws CommandException {
+  void printDefinition(String typed) throws SQLException, CommandException {
+    String name = names.stored(typed, routines::has);
     if (!routines.has(name)) {
-      throw new CommandException("there is no routine " + name + "; \\df lists them");
+      throw new CommandException(
+          "there is no routine " + QualifiedName.inMessage(name) + "; \\df lists them");
     }
     routines.objects(name).stream().map(RoutineView::of).forEach(this::printDefinition);
   }
 
   private void printDefinition(RoutineView view) {
-    String sql = view.definition().replaceFirst("CREATE", "CREATE OR REPLACE") + ";";
+    String sql = names.inSql(view.definition()).replaceFirst("CREATE", "CREATE OR REPLACE") + ";";
     sql.lines()
         .map(
             line ->

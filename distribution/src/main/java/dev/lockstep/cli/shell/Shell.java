@@ -1,13 +1,15 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.importer.core.Import;
-import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.login.DatabaseUrl;
+import dev.lockstep.importer.Importer;
+import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.api.Progress;
 import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -267,14 +269,14 @@ final class Shell implements AutoCloseable {
     }
   }
 
-  /** Runs an import and returns a summary for the user. */
-  String run(Import rows, Import.Progress progress)
+  /** Imports a CSV file and returns a summary for the user. */
+  String importCsv(Path file, String table, Progress progress)
       throws SQLException, IOException, ImportException {
     synchronized (importLock) {
       importing = Thread.currentThread();
     }
     try {
-      return rows.run(connection(), progress);
+      return Importer.importCsv(file, table, connection(), progress);
     } finally {
       synchronized (importLock) {
         importing = null;

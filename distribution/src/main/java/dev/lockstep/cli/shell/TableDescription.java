@@ -1,7 +1,9 @@
 package dev.lockstep.cli.shell;
 
+import dev.lockstep.importer.shared.TypedNames;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeCheck;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -39,38 +41,57 @@ final class TableDescription {
       """;
 
   private final Shell shell;
+  private final TypedNames names;
+
+  /** The stored name. */
   private final String table;
 
-  /** The table's name as a pattern of {@link DatabaseMetaData}. */
+  /** The table's schema and name as patterns of {@link DatabaseMetaData}. */
+  private final String schemaPattern;
+
   private final String pattern;
 
-  TableDescription(Shell shell, String table) {
+  TableDescription(Shell shell, String typed) throws SQLException {
     this.shell = shell;
-    this.table = table;
-    this.pattern = table.replaceAll("[\\\\%_]", "\\\\$0");
+    this.names = new TypedNames(shell.connection());
+    this.table = names.relation(typed);
+    QualifiedName name = QualifiedName.ofStored(table);
+    // Without the dialect, the metadata has one schema, and stored names.
+    try (ResultSet known =
+        shell.connection().getMetaData().getSchemas(null, exactly(name.schema()))) {
+      this.schemaPattern = known.next() ? exactly(name.schema()) : null;
+    }
+    this.pattern = exactly(schemaPattern == null ? table : name.name());
+  }
+
+  private static String exactly(String name) {
+    return name.replaceAll("[\\\\%_]", "\\\\$0");
   }
 
   /** Prints the description. Formats for programs, such as CSV, get only the columns. */
   void print() throws SQLException, CommandException {
     List<String> definition = texts(DEFINITION);
     if (definition.isEmpty()) {
-      throw new CommandException("there is no table or view " + table + "; \\d lists them");
+      throw new CommandException(
+          "there is no table or view " + QualifiedName.inMessage(table) + "; \\d lists them");
     }
     printColumns();
     if (shell.format().isForPeople()) {
       printSection("Comment:", comment());
-      printSection("Definition:", List.of(withoutTypeChecks(definition.get(0))));
-      printSection("Foreign keys:", texts(FOREIGN_KEYS));
+      printSection("Definition:", List.of(names.inSql(withoutTypeChecks(definition.get(0)))));
+      printSection(
+          "Foreign keys:", texts(FOREIGN_KEYS).stream().map(QualifiedName::inMessage).toList());
       List<String> attached = new ArrayList<>(texts(INDEXES_AND_TRIGGERS));
-      attached.addAll(new RoutineDescriptions(shell).triggersOn(table));
-      printSection("Indexes and triggers:", attached);
+      attached.addAll(new RoutineDescriptions(shell, names).triggersOn(table));
+      printSection("Indexes and triggers:", attached.stream().map(names::inSql).toList());
     }
   }
 
   private void printColumns() throws SQLException {
     Map<String, String> defaults = new HashMap<>();
     Map<String, String> comments = new HashMap<>();
-    try (ResultSet column = shell.connection().getMetaData().getColumns(null, null, pattern, "%")) {
+    try (ResultSet column =
+        shell.connection().getMetaData().getColumns(null, schemaPattern, pattern, "%")) {
       while (column.next()) {
         defaults.put(column.getString("COLUMN_NAME"), column.getString("COLUMN_DEF"));
         comments.put(column.getString("COLUMN_NAME"), column.getString("REMARKS"));
@@ -85,7 +106,8 @@ final class TableDescription {
     printer.columns(headings);
     for (List<String> column : columns) {
       List<Object> cells = new ArrayList<>(column);
-      cells.set(headings.indexOf("type"), StoredTypeName.shown(column.get(1)));
+      cells.set(
+          headings.indexOf("type"), QualifiedName.inMessage(StoredTypeName.shown(column.get(1))));
       cells.add(headings.indexOf("default"), Objects.toString(defaults.get(column.get(0)), ""));
       cells.add(Objects.toString(comments.get(column.get(0)), ""));
       printer.row(cells.subList(0, headings.size()));
@@ -94,7 +116,8 @@ final class TableDescription {
   }
 
   private List<String> comment() throws SQLException {
-    try (ResultSet found = shell.connection().getMetaData().getTables(null, null, pattern, null)) {
+    try (ResultSet found =
+        shell.connection().getMetaData().getTables(null, schemaPattern, pattern, null)) {
       String comment = found.next() ? found.getString("REMARKS") : null;
       return comment == null ? List.of() : List.of(comment);
     }

@@ -28,11 +28,11 @@ check_machine() {
   fi
 }
 
-# Unpacks the archive $1. The link comes last, so that an interrupted run is repeated.
+# Unpacks the distribution $1. The link comes last, so that an interrupted run is repeated.
 install_program() {
   if [ ! -e "$program" ]; then
     [ -f "$1" ] || fail "$program is missing; give the path of lockstep-VERSION.tar.gz"
-    launcher=$(tar -tzf "$1" | grep -x 'lockstep-[^/]*/bin/lockstep') || fail "$1 is not an archive of Lockstep"
+    launcher=$(tar -tzf "$1" | grep -x 'lockstep-[^/]*/bin/lockstep') || fail "$1 is not a distribution of Lockstep"
     mkdir -p "$root/opt" "$root/usr/local/bin"
     tar -xzf "$1" -C "$root/opt"
     ln -sf "$program/bin/lockstep" "$root/usr/local/bin/lockstep"

@@ -25,9 +25,9 @@ final class CheckCommandIT {
         """
         BEGIN;
         CREATE TABLE item (id INT PRIMARY KEY) TABLESPACE fast;
-        CREATE FUNCTION stamp() RETURNS trigger AS $f$ BEGIN EXECUTE 1; END $f$ LANGUAGE plpgsql;
+        CREATE FUNCTION stamp() RETURNS trigger AS $f$ BEGIN ANALYZE; END $f$ LANGUAGE plpgsql;
         CREATE TRIGGER stamped BEFORE UPDATE ON item FOR EACH ROW EXECUTE FUNCTION stamp();
-        CREATE MATERIALIZED VIEW totals AS SELECT 1;
+        CREATE TABLE totals (n INT) PARTITION BY RANGE (n);
         COMMIT;
         """);
     write("V2__use.sql", "\ufeffSELECT * FROM totals;\r\nSELECT id,\r\n  prize FROM item;");
@@ -35,9 +35,9 @@ final class CheckCommandIT {
     assertThat(check()).isEqualTo(1);
     assertThat(output.toString())
         .containsSubsequence(
-            "Refused: EXECUTE is not supported; write",
+            "Refused: ANALYZE is not supported in a trigger function; run",
             "V1__shop.sql:3: CREATE FUNCTION stamp()",
-            "materialized views",
+            "PARTITION BY is",
             "V1__shop.sql:5:",
             "no such column: prize",
             "V2__use.sql:3: prize FROM item",
@@ -46,6 +46,43 @@ final class CheckCommandIT {
             "V2__use.sql:1: no such table: totals",
             "V1__shop.sql:2: TABLESPACE is ignored",
             "8 statements in 2 files: 3 refused, 2 likely follow-ups.");
+  }
+
+  @Test
+  void failsForWhatTheFinalSchemaCannotRun() throws IOException {
+    write(
+        "V1__a.sql",
+        """
+        CREATE TABLE old (id INT, tx BIGINT DEFAULT txid_current());
+        CREATE TABLE gone (id INT);
+        CREATE FUNCTION early() RETURNS int LANGUAGE plpgsql
+          AS $$ BEGIN RETURN (SELECT max(id) FROM late); END $$;
+        CREATE PROCEDURE orphan() LANGUAGE plpgsql AS $$ BEGIN DELETE FROM gone; END $$;
+        CREATE PROCEDURE dynamic() LANGUAGE plpgsql
+          AS $$ BEGIN EXECUTE 'SELECT 1'; PERFORM missing(); END $$;
+        """);
+    write("V2__b.sql", "CREATE TABLE late (id INT); DROP TABLE gone");
+
+    assertThat(check("--dialect", "postgresql15")).isOne();
+    assertThat(output.toString())
+        .contains(
+            "V1__a.sql:1: an INSERT with the defaults of old will fail",
+            "procedure orphan will fail if it reaches line 1: no such table: gone",
+            "V1__a.sql:6: procedure dynamic will fail",
+            "none refused, 3 will fail when used.")
+        .doesNotContain("early");
+
+    write("V3__c.sql", "DROP PROCEDURE orphan, dynamic; ALTER TABLE old DROP tx");
+    assertThat(check("--dialect", "postgresql15")).as("%s", output).isZero();
+  }
+
+  @Test
+  void doesNotWarnOfAConcurrentIndexInAScriptOfItsOwn() throws IOException {
+    write("V1__a.sql", "CREATE TABLE item (id INT)");
+    write("V2__b.sql", "-- For searches.\nCREATE INDEX CONCURRENTLY ON item (id);");
+
+    assertThat(check("--dialect", "postgresql15")).isZero();
+    assertThat(output.toString()).doesNotContain("CONCURRENTLY");
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.importer.ImportCluster.Run;
-import dev.lockstep.cli.importer.core.ImportOptions;
-import dev.lockstep.cli.importer.sqlite.TableImport;
+import dev.lockstep.importer.api.ImportOptions;
+import dev.lockstep.importer.sqlite.TableImport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Database files and dumps of them: what is in the cluster afterwards, and if they are refused. */
+/**
+ * Imports of SQLite files and their dumps: what the cluster holds after success and after a
+ * refusal.
+ */
 @Tag("slow")
 final class DumpImportIT {
   private static final String TABLES =
@@ -47,7 +50,7 @@ final class DumpImportIT {
     cluster.dropAll();
   }
 
-  /** Imports the same as a database file and as a dump. */
+  /** Imports the statements as a database file if {@code kind} is "db", and otherwise as a dump. */
   private Run load(String kind, String... statements) throws Exception {
     return cluster.load(
         kind.equals("db")
@@ -120,7 +123,7 @@ final class DumpImportIT {
         .isEqualTo("0");
   }
 
-  /** As sqlite3 writes it after ANALYZE, and for a full-text table. */
+  /** sqlite3 writes such dumps after ANALYZE, and for a full-text table. */
   @Test
   void dumpMayWriteIntoSqlitesOwnTables() throws Exception {
     cluster.execute(
@@ -167,7 +170,7 @@ final class DumpImportIT {
     assertThat(cluster.query("SELECT body FROM ft('hello')")).isEqualTo("hello world");
   }
 
-  /** Whatever is wrong, and however late it shows. */
+  /** The import must leave nothing behind, whatever the error is and however late it occurs. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -177,7 +180,7 @@ final class DumpImportIT {
         "INSERT INTO none VALUES (1)#no such table: none",
         "INSERT INTO two VALUES (9)#table two: 1 row refers to a row of one",
         "CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)#table x: conflict resolution ROLLBACK",
-        "CREATE TABLE there(a)#the database has a there already",
+        "CREATE TABLE there(a)#the database already has the table there",
         "ROLLBACK#the file rolls back its own statements",
         "COMMIT; BEGIN; INSERT INTO one VALUES (2)#the transaction that begins here has no end",
       })
@@ -222,13 +225,14 @@ final class DumpImportIT {
       Thread.interrupted();
       assertThat(cluster.query(TABLES)).isEqualTo("v");
 
-      // The view lacks its table until then, so that SQLite would rename nothing.
+      // The view's table is missing until the import ends, which by default makes SQLite refuse a
+      // rename.
       assertThat(tables.run(connection, (doing, how) -> {}))
           .contains("1 table with 12000 rows was imported");
     }
     assertThat(cluster.query("SELECT count(*) FROM v")).isEqualTo("12000");
     assertThat(cluster.load(file).err())
-        .contains("the database has a many already; nothing was imported");
+        .contains("the database already has the table many; nothing was imported");
     assertThat(cluster.load(file, "--table", "many").err()).contains("--table is for CSV files");
   }
 
@@ -333,7 +337,8 @@ final class DumpImportIT {
   }
 
   /**
-   * As a file that is imported again and again has it, and one from before DROP TABLE IF EXISTS.
+   * The first form is typical of a file that is imported repeatedly, the second of one that
+   * predates DROP TABLE IF EXISTS.
    */
   @ParameterizedTest
   @ValueSource(strings = {"DROP TABLE IF EXISTS t", "ALTER TABLE t RENAME TO old; DROP TABLE old"})

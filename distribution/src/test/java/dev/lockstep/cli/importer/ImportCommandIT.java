@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.importer.Importer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,10 +89,11 @@ final class ImportCommandIT {
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE many (n INTEGER)");
-      RowImport rows = new RowImport(file, "many");
 
       assertThatThrownBy(
-              () -> rows.run(connection, (doing, how) -> Thread.currentThread().interrupt()))
+              () ->
+                  Importer.importCsv(
+                      file, "many", connection, (doing, how) -> Thread.currentThread().interrupt()))
           .hasMessageContaining("interrupted")
           .hasMessageContaining("the first ");
 

@@ -72,13 +72,13 @@ class ImportedValuesIT {
     assertThat(report)
         .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
         .contains(
-            "EXCLUDE",
             "ROW LEVEL SECURITY",
             "1 view was created",
             isStandardMode() ? "1 routine was created" : "function one",
             "rule keep")
         .doesNotContain("Lost", "numbering");
     assertThat(report.contains("interval became TEXT")).isEqualTo(!isStandardMode());
+    assertThat(report.contains("EXCLUDE")).isEqualTo(!isStandardMode());
     assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());
     assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
     assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))
@@ -155,16 +155,16 @@ class ImportedValuesIT {
         CREATE VIEW f AS WITH t AS (SELECT 1 AS s) SELECT s FROM public.t;
         CREATE VIEW g AS SELECT xmin FROM t;
         """;
-    // The standard mode has enums and intervals, but no MAC addresses.
+    // The standard mode has enums and intervals, but no large objects.
     String typed =
-        isStandardMode()
-            ? dump.formatted("macaddr", "macaddr")
-            : dump.formatted("level", "interval");
+        isStandardMode() ? dump.formatted("oid", "oid") : dump.formatted("level", "interval");
     assertThat(succeeded(load("a.sql", typed)))
         .contains("view a: it computes with grade", "view b: it computes with i")
         .contains("view c: it would miss the rows of capital", "view d: it calls abs")
         .contains(
-            "view e: it reads a", "view f: its WITH clause would hide t", "view g: no such column");
+            isStandardMode() ? "view e: no such table: a" : "view e: it reads a",
+            "view f: its WITH clause would hide t",
+            "view g: no such column");
     assertAnswer("SELECT name FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'", "kept");
   }
 
@@ -220,8 +220,9 @@ class ImportedValuesIT {
     assertRefused("INSERT INTO customer (email) VALUES ('ANN@example.org')", "UNIQUE");
     assertRefused("UPDATE customer SET mood = 'angry'", isStandardMode() ? "enum mood" : "CHECK");
     assertRefused("UPDATE customer SET state = 'old'", "CHECK");
-    assertRefused("UPDATE bill SET pieces = -1", "CHECK");
-    assertRefused("UPDATE bill SET pieces = NULL", "NOT NULL");
+    assertRefused("UPDATE bill SET pieces = -1", isStandardMode() ? "quantity_check" : "CHECK");
+    assertRefused(
+        "UPDATE bill SET pieces = NULL", isStandardMode() ? "domain quantity" : "NOT NULL");
     assertRefused("UPDATE audit_bill SET bill = 1", "FOREIGN KEY");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.importer.ImportCluster.Run;
-import dev.lockstep.cli.importer.core.FirstColumn;
+import dev.lockstep.importer.core.FirstColumn;
 import dev.lockstep.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
           .contains("2 views were created")
           .doesNotContain("became", "ticket", "sequence");
       assertThat(shell("table", "\\d ticket"))
-          .contains("\"price\" \"amount\"", "priority[]")
+          .contains("\"price\" amount", "priority[]")
           .doesNotContainIgnoringCase("lockstep_");
       assertTicketsWork(cluster);
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.file.PlainFileMode;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -34,12 +33,12 @@ final class RoutinesImportIT {
     cluster.close();
   }
 
-  /** Replaces what the test before has left. */
+  /** The import replaces the objects that the previous test has left. */
   @BeforeEach
   void importDump() throws Exception {
     assertThat(succeeded(cluster.load(Path.of(getClass().getResource("bank-clean.sql").toURI()))))
-        .contains("8 routines were created", "1 view was created", "3 triggers were created")
-        .contains("procedure dynamic: EXECUTE", "procedure forget: it uses audit.journal");
+        .contains("9 routines were created", "1 view was created", "3 triggers were created")
+        .contains("procedure forget: it uses audit.journal");
   }
 
   @Test
@@ -70,8 +69,8 @@ final class RoutinesImportIT {
     // A new cluster that starts from the file needs the view's text to renew it.
     PlainFileMode.restore(backup);
     try (SqliteWriter restored = SqliteWriter.open(backup)) {
-      String view = SchemaReader.catalogOf(restored.connection()).table("named").view();
-      assertThat(WrittenTexts.find(restored.connection(), view)).contains("name_of(");
+      assertThat(new SchemaReader().read(restored.connection()).relation("named").writtenText())
+          .contains("name_of(");
     }
   }
 

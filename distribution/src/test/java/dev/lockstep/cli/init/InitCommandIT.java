@@ -33,6 +33,19 @@ final class InitCommandIT {
   @TempDir private Path directory;
 
   @Test
+  void archiveMayHaveASpaceInItsPath() throws IOException {
+    CommandLine program =
+        Main.commandLine(InitCommand.class).setOut(new PrintWriter(new StringWriter()));
+
+    assertThat(program.execute("init", "db1", "--dir=" + file(""), "--archive=/mnt/my work"))
+        .isZero();
+
+    assertThat(settings("db1")).contains("archive = /mnt/my work");
+    assertThat(Files.readAllLines(file("db1/lockstep.service")))
+        .contains("ReadWritePaths=\"/mnt/my work\"");
+  }
+
+  @Test
   void eachMachineGetsSettingsAndAServiceButNotTheAuthoritysKey() throws IOException {
     String printed = init(0, "db1 DB2 db3:8400 --database club --archive /mnt/backup");
 
@@ -186,7 +199,7 @@ final class InitCommandIT {
 
   @Test
   void failureHalfWayLeavesNothingBehind() {
-    // The authority's files are written before it refuses to sign for so long.
+    // The CA's files are already written when it refuses to sign for such a long validity.
     ClusterDirectory cluster =
         new ClusterDirectory(file(""), Instant.now(), Duration.ofDays(99_999));
 
@@ -266,7 +279,7 @@ final class InitCommandIT {
   }
 
   private static void create(ClusterDirectory cluster) throws Exception {
-    cluster.create(new SharedSettings("shop", "shop", "standard", ""), List.of("db1"));
+    cluster.create(new SharedSettings("shop", "shop", "standard", "C", ""), List.of("db1"));
   }
 
   private static Instant inDays(int days) {

@@ -72,7 +72,7 @@ final class BackupInBucketIT {
       CommandRun restored = restore(data, url("shop", "weekly/monday.db"));
       assertThat(restored.exitCode()).as(restored.err()).isZero();
       assertThat(data.resolve("node.properties")).exists();
-      // What was fetched is gone.
+      // The restore has deleted its temporary download.
       assertThat(directory).isDirectoryNotContaining("glob:**lockstep-store-*");
     }
   }
@@ -142,7 +142,7 @@ final class BackupInBucketIT {
     }
   }
 
-  /** The database file of a backup, which has a number behind its name. */
+  /** Returns the database file of a backup, whose name ends with a hexadecimal id. */
   private static Path objectOf(String name) throws IOException {
     try (Stream<Path> objects = Files.list(server.bucket("shop"))) {
       return objects

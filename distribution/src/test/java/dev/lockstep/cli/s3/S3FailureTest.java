@@ -10,7 +10,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Answers that no server of our tests gives, by the documentation of Amazon S3. */
+/** Responses that Amazon S3 documents, but that none of the servers in our tests gives. */
 final class S3FailureTest {
   private static final StoreLocation WHAT = StoreLocation.parse("s3://shop/a.db");
 
@@ -18,7 +18,7 @@ final class S3FailureTest {
   void adviceFitsTheReason() {
     assertThat(S3Failure.explain(WHAT, answer(403, "InvalidObjectState")))
         .isEqualTo(
-            "s3://shop/a.db is in an archive of the store, such as Glacier, (403"
+            "s3://shop/a.db is in cold storage, such as Glacier, (403"
                 + " InvalidObjectState): have the store restore it first, which takes hours, and"
                 + " try again");
     assertThat(S3Failure.explain(WHAT, answer(403, "RequestTimeTooSkewed")))

@@ -2,7 +2,7 @@ package dev.lockstep.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.importer.Importer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ final class CsvRoundTripPropertyTest {
       }
       statement.execute("CREATE TABLE t(" + String.join(" TEXT, ", names) + " TEXT)");
 
-      new RowImport(file, "t").run(connection, (doing, how) -> {});
+      Importer.importCsv(file, "t", connection, (doing, how) -> {});
 
       List<List<String>> found = new ArrayList<>();
       try (ResultSet result = statement.executeQuery("SELECT * FROM t ORDER BY rowid")) {

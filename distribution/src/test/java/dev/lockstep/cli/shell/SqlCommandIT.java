@@ -335,7 +335,7 @@ final class SqlCommandIT {
         .until(() -> cluster.status(followers.get(1)).appliedIndex() >= written);
     StringWriter out = new StringWriter();
     try (Shell shell = shell(new PrintWriter(out))) {
-      // In this order: the other way round one of the two that are left might lead.
+      // Kill the follower first. Otherwise one of the two followers might be elected in between.
       cluster.kill(followers.get(0));
       cluster.kill(leader);
 
@@ -464,6 +464,44 @@ final class SqlCommandIT {
   @Test
   void unreachableClusterHasAnExitCodeOfItsOwn() {
     assertThat(run("sql", "127.0.0.1:1/shop", "-c", "SELECT 1").exitCode()).isEqualTo(3);
+  }
+
+  @Test
+  void commandsAndCompletionKnowSchemas() throws Exception {
+    sql("-c", "CREATE DATABASE tenants sql_mode = standard");
+    String url = cluster.jdbcUrl().replaceFirst("[^/]*$", "tenants?dialect=postgresql15");
+    Run run =
+        run(
+            "sql",
+            url,
+            "-c",
+            """
+            CREATE SCHEMA north;
+            CREATE TABLE item (of_public int);
+            CREATE TABLE north.item (of_north int DEFAULT 7);
+            \\dn
+            \\d
+            SET search_path = north;
+            \\d item
+            """);
+
+    assertThat(run.out())
+        .containsSubsequence("north", "public", "north.item", "of_north", "7", "TABLE north.item")
+        .doesNotContain("∷", "of_public", "lockstep_schema");
+    Path file = Files.writeString(directory.resolve("item.csv"), "of_north\n41\n");
+    assertThat(run("sql", url, "-c", "\\import " + file + " north.item").out())
+        .contains("imported into north.item");
+    Files.writeString(file, "of_public\n42\n");
+    String script = "SET search_path = north;\n\\import " + file + " public.item";
+    assertThat(run("sql", url, "-c", script).out()).contains("imported into item");
+    try (NameCompleter names = new NameCompleter(() -> DriverManager.getConnection(url))) {
+      names.complete(null, new StatementParser().parse("SELECT ", 7, null), new ArrayList<>());
+      assertThat(names.suggest("SELECT * FROM ", "north.", "")).containsExactly("north.item");
+      assertThat(names.suggest("SELECT ", "north.item.", ""))
+          .containsExactly("north.item.of_north");
+      assertThat(names.suggest("SELECT ", "item.", "")).containsExactly("item.of_public");
+    }
+    sql("-c", "DROP DATABASE tenants");
   }
 
   @Test

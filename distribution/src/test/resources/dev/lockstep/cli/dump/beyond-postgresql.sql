@@ -31,3 +31,7 @@ CREATE TRIGGER odd AFTER DELETE ON page BEGIN // don't
 \q
 ]; END;
 CREATE VIEW commented AS SELECT code /* a /* b */ FROM page;
+-- A @Lob keeps its bytes or its text in an OID.
+CREATE TABLE attachment (id INT GENERATED ALWAYS AS IDENTITY, name TEXT, content OID, plain OID);
+INSERT INTO attachment (name, content, plain) VALUES
+  ('it''s a \ name', X'00ff', 7), (NULL, 'a \ text', NULL), ('none', NULL, NULL);

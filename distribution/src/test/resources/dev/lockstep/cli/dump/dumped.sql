@@ -12,6 +12,7 @@ SET standard_conforming_strings = on;
 SET check_function_bodies = off;
 SET TIME ZONE 'UTC';
 BEGIN;
+CREATE EXTENSION IF NOT EXISTS "btree_gist";
 CREATE EXTENSION IF NOT EXISTS "citext";
 \endif
 
@@ -60,6 +61,21 @@ CREATE TABLE Album (
   Rating REAL
 );
 \endif
+
+CREATE TABLE "attachment" (
+  "id" INT GENERATED ALWAYS AS IDENTITY,
+  "name" TEXT,
+  "content" OID,
+  "plain" OID
+);
+
+CREATE TABLE "booking" (
+  "id" INT PRIMARY KEY,
+  "stay" TSTZRANGE,
+  "band" NUMRANGE,
+  "first_day" DATE,
+  "last_day" DATE
+);
 
 CREATE TABLE "item" (
   "id" SERIAL CONSTRAINT "old_item_pkey" PRIMARY KEY,
@@ -166,6 +182,23 @@ COPY "album" ("albumid", "title", "added", "liked", "cover", "anything", "noted"
 5000000000	One	\N	f	\134x00ff	\061	x	0.123456789012
 \.
 
+\if :postgresql
+INSERT INTO "attachment" ("id", "name", "content", "plain") OVERRIDING SYSTEM VALUE VALUES ('1', 'it''s a \ name', lo_from_bytea(0, '\x00ff'), '7');
+INSERT INTO "attachment" ("id", "name", "content", "plain") OVERRIDING SYSTEM VALUE VALUES ('2', NULL, lo_from_bytea(0, '\x61205c2074657874'), NULL);
+INSERT INTO "attachment" ("id", "name", "content", "plain") OVERRIDING SYSTEM VALUE VALUES ('3', 'none', NULL, NULL);
+\endif
+\if :lockstep
+COPY "attachment" ("id", "name", "content", "plain") FROM stdin;
+-- 1	it's a \\ name	\134x00ff	\067
+-- 2	\N	a \\ text	\N
+-- 3	none	\N	\N
+-- \.
+\endif
+
+COPY "booking" ("id", "stay", "band", "first_day", "last_day") FROM stdin;
+1	["2026-01-31 09:00:00+00",infinity)	[1.50,2)	\N	\N
+\.
+
 COPY "item" ("id", "stock", "price", "touched", "code") FROM stdin;
 1	93	1.50	2	Y
 \.
@@ -237,6 +270,7 @@ COPY "team" ("id", "name", "captain") FROM stdin;
 \.
 
 SELECT setval('album_albumid_seq', 5000000001, false);
+SELECT setval('attachment_id_seq', 4, false);
 SELECT setval('countdown', 5, false);
 SELECT setval('from_zero', 0, false);
 SELECT setval('journal_line_seq', 2, false);
@@ -261,9 +295,9 @@ COPY "search" ("rowid", "body") FROM stdin;
 CREATE VIRTUAL TABLE titles_search USING fts5(Title, content=Album, content_rowid=AlbumId);
 \endif
 
-\if :lockstep
-CREATE INDEX "kinds_docb_idx" ON "kinds" ("docb") WHERE 0 = 1;
-\endif
+ALTER TABLE "booking" ADD CONSTRAINT "apart" EXCLUDE USING gist (id WITH =, daterange(first_day, last_day, '[]') WITH &&) WHERE (band IS NOT NULL);
+ALTER TABLE "booking" ADD CONSTRAINT "booking_stay_excl" EXCLUDE USING gist (stay WITH &&);
+CREATE INDEX "kinds_docb_idx" ON "kinds" USING gin (docb);
 ALTER TABLE "item" ADD CONSTRAINT "one_code" UNIQUE ("code");
 CREATE INDEX "person_mail_team_idx" ON "person" (mail, team);
 CREATE INDEX "sale_by_day" ON "sale" (((sold AT TIME ZONE 'UTC')::date) DESC) WHERE qty > 1;

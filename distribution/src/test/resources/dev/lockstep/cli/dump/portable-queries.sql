@@ -42,3 +42,6 @@ UPDATE person SET team = 99;
 UPDATE team SET captain = 99;
 INSERT INTO legacy VALUES (9, NULL);
 INSERT INTO legacy VALUES (1, 99);
+SELECT * FROM booking;
+SELECT conname, contype FROM pg_constraint WHERE contype = 'x' ORDER BY conname;
+INSERT INTO booking (id, stay) VALUES (2, '[2027-01-01,)');

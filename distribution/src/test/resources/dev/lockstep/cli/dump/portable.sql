@@ -100,3 +100,12 @@ CREATE TABLE legacy (n INT, item INT);
 INSERT INTO legacy VALUES (9, 99);
 ALTER TABLE legacy ADD CONSTRAINT few CHECK (n < 5) NOT VALID;
 ALTER TABLE legacy ADD FOREIGN KEY (item) REFERENCES item NOT VALID;
+
+CREATE EXTENSION IF NOT EXISTS btree_gist;
+CREATE TABLE booking (
+  id INT PRIMARY KEY, stay TSTZRANGE, band NUMRANGE, first_day DATE, last_day DATE,
+  EXCLUDE USING gist (stay WITH &&),
+  CONSTRAINT apart EXCLUDE USING gist (id WITH =, daterange(first_day, last_day, '[]') WITH &&)
+    WHERE (band IS NOT NULL)
+);
+INSERT INTO booking (id, stay, band) VALUES (1, '[2026-01-31 10:00+01,infinity)', '[1.50,2)');

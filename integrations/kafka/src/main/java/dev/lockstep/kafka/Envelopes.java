@@ -1,6 +1,7 @@
 package dev.lockstep.kafka;
 
 import dev.lockstep.jdbc.Change;
+import dev.lockstep.jdbc.metadata.TableName;
 import java.time.Instant;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -10,7 +11,7 @@ import org.apache.kafka.connect.data.Struct;
 final class Envelopes {
   private final SourceConfig config;
   private final String database;
-  private final String table;
+  private final TableName table;
   private final boolean detailed;
   private final Schema sourceSchema;
   private final Schema schema;
@@ -19,7 +20,7 @@ final class Envelopes {
       SourceConfig config,
       RecordFormat format,
       String database,
-      String table,
+      TableName table,
       String topic,
       Schema row) {
     this.config = config;
@@ -83,9 +84,9 @@ final class Envelopes {
             .put("connector", "lockstep")
             .put("name", config.topicPrefix())
             .put("snapshot", String.valueOf(copied))
-            .put("table", table)
+            .put("table", table.name())
             .put("position", position);
-    return detailed ? source.put("db", database).put("schema", "public") : source;
+    return detailed ? source.put("db", database).put("schema", table.schema()) : source;
   }
 
   private Struct dated(Schema struct, Instant time) {

@@ -94,7 +94,7 @@ final class InitialCopyReader implements RecordReader {
       topic =
           new TableTopic(
               config, offset.records(), statement.getConnection(), table, tables.columns(table));
-      rows = statement.executeQuery("SELECT * FROM \"" + table.replace("\"", "\"\"") + "\"");
+      rows = statement.executeQuery("SELECT * FROM main.\"" + table.replace("\"", "\"\"") + "\"");
       columnNumbers.clear();
       for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
         columnNumbers.put(rows.getMetaData().getColumnLabel(i), i);

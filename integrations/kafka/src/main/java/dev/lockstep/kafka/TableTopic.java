@@ -3,6 +3,7 @@ package dev.lockstep.kafka;
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangedRow;
 import dev.lockstep.jdbc.metadata.DeclaredType;
+import dev.lockstep.jdbc.metadata.TableName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,13 +37,18 @@ final class TableTopic {
       SourceConfig config,
       RecordFormat format,
       Connection connection,
-      String table,
+      String stored,
       List<SourceColumn> columns)
       throws SQLException {
     this.format = format;
     this.config = config;
-    this.table = table;
-    this.topic = config.topicPrefix() + "." + escaped(table);
+    TableName name = TableName.ofStored(stored);
+    this.table = name.toString();
+    this.topic =
+        config.topicPrefix()
+            + (name.isInPublic() ? "" : "." + escaped(name.schema()))
+            + "."
+            + escaped(name.name());
     for (SourceColumn column : columns) {
       types.put(column.name(), typeOf(column, connection));
     }
@@ -57,7 +63,7 @@ final class TableTopic {
         struct("Value", columns.stream().filter(column -> !config.excludes(table, column.name())))
             .optional()
             .build();
-    this.envelopes = new Envelopes(config, format, databaseOf(connection), table, topic, rowSchema);
+    this.envelopes = new Envelopes(config, format, databaseOf(connection), name, topic, rowSchema);
   }
 
   private static String databaseOf(Connection connection) throws SQLException {

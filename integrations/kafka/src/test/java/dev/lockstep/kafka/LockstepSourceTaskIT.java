@@ -122,7 +122,29 @@ final class LockstepSourceTaskIT {
   }
 
   @Test
-  void feedOfAFurtherDatabaseIsRead() throws Exception {
+  void tableOfAnotherSchemaHasATopicOfItsOwn() throws Exception {
+    settings.remove("record.format");
+    createTable("id INTEGER PRIMARY KEY");
+    execute("CREATE DATABASE tenants sql_mode = standard");
+    String tenants = url.replace("/shop?", "/tenants?") + "&dialect=postgresql15";
+    settings.putAll(
+        Map.of("database.url", tenants, "database.user", "admin", "database.password", "a"));
+    try (Connection other = DriverManager.getConnection(tenants, "admin", "a");
+        Statement statement = other.createStatement()) {
+      statement.execute("CREATE SCHEMA north; CREATE TABLE north.t (id int PRIMARY KEY)");
+      statement.execute("CREATE FEED f ON north.t KEEP 1 DAY");
+      startAndRead(null, 1);
+      statement.execute("INSERT INTO north.t VALUES (2)");
+    }
+
+    SourceRecord record = read(1).get(0);
+    Struct source = ((Struct) record.value()).getStruct("source");
+    assertThat(record.topic()).endsWith(".north.t");
+    assertThat(source.get("schema") + " " + source.get("table")).isEqualTo("north t");
+  }
+
+  @Test
+  void feedOfAnAdditionalDatabaseIsRead() throws Exception {
     settings.remove("record.format");
     createTable("id INTEGER PRIMARY KEY");
     execute("CREATE DATABASE billing");

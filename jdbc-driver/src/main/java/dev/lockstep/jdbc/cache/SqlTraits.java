@@ -23,10 +23,10 @@ public final class SqlTraits {
           "MILLISECOND", "MILLISECONDS", "SECOND", "SECONDS", "MINUTE", "MINUTES", "HOUR", "HOURS");
 
   private static final Set<String> SESSION_VERBS =
-      Set.of("SET", "RESET", "DISCARD", "BEGIN", "COMMIT", "END", "ROLLBACK");
+      Set.of("SET", "RESET", "DISCARD", "BEGIN", "COMMIT", "END", "ROLLBACK", "ABORT");
   private static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
   private static final Set<String> CHANGE_VERBS = Set.of("INSERT", "UPDATE", "DELETE");
-  private static final Set<String> ENDING_VERBS = Set.of("COMMIT", "END", "ROLLBACK");
+  private static final Set<String> ENDING_VERBS = Set.of("COMMIT", "END", "ROLLBACK", "ABORT");
 
   /** The number of tokens in an amount such as {@code 1.5e-3}. */
   private static final int AMOUNT_TOKENS_MAX = 5;

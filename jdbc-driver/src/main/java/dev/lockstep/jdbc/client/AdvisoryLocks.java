@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.Advisory;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
@@ -26,7 +27,6 @@ public final class AdvisoryLocks {
   /** Waits without a limit, as far as no deadlock is possible. */
   public static final int NO_LIMIT = -1;
 
-  private static final String PREFIX = "advisory:";
   private static final int LONGEST_WAIT_MILLIS = 3_600_000;
   private static final int AT_ONCE_MAX = 100;
 
@@ -105,19 +105,23 @@ public final class AdvisoryLocks {
   private boolean acquire(String key, int waitMillis, int timeoutMillis) throws SQLException {
     int limit = waitMillis;
     if (limit == NO_LIMIT && (client.isInTransaction() || hasLockOfSession())) {
-      // Nobody looks for a cycle of waiting sessions, so one that may be in a cycle gives up.
+      // The leader finds no cycle that includes a row lock, so a session that may be in one gives
+      // up.
       limit = client.options().transaction().turnMillisMax();
     }
     double seconds = (limit == NO_LIMIT ? LONGEST_WAIT_MILLIS : limit) / 1000.0;
     try {
       boolean locked;
       do {
-        locked = isDone("SELECT lockstep_lock(?, ?)", timeoutMillis, PREFIX + key, seconds);
+        locked =
+            isDone("SELECT lockstep_lock(?, ?)", timeoutMillis, Advisory.PREFIX + key, seconds);
       } while (!locked && limit == NO_LIMIT);
       return locked;
     } catch (SQLException e) {
       if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
         giveUp(e);
+      } else if (DriverSqlState.DEADLOCK_DETECTED.code().equals(e.getSQLState())) {
+        client.loseTransaction(e);
       }
       throw e;
     }
@@ -193,7 +197,7 @@ public final class AdvisoryLocks {
       List<String> part = keys.subList(start, Math.min(keys.size(), start + AT_ONCE_MAX));
       Object[] names =
           part.stream()
-              .flatMap(key -> Collections.nCopies(parameters, PREFIX + key).stream())
+              .flatMap(key -> Collections.nCopies(parameters, Advisory.PREFIX + key).stream())
               .toArray();
       String columns = String.join(", ", Collections.nCopies(part.size(), expression));
       all &= isDone("SELECT " + columns, timeoutMillis, names);

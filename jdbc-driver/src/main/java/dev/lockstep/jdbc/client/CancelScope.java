@@ -41,6 +41,10 @@ public final class CancelScope {
     }
   }
 
+  Statement owner() {
+    return owner;
+  }
+
   boolean belongsTo(Statement statement) {
     return statement.equals(owner);
   }

@@ -4,12 +4,14 @@ import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.SessionSettings;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The mutable state of a connection: its session, its transaction, and the highest log index it has
@@ -38,6 +40,9 @@ final class ClientState {
 
   /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;
+
+  /** Gives the settings that the session has changed, for the requests that only describe. */
+  Supplier<SessionSettings> settings = () -> SessionSettings.NONE;
 
   /** The level of the next transaction or autocommit statement. */
   Isolation isolation = Isolation.SERIALIZABLE;

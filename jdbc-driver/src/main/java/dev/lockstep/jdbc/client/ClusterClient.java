@@ -20,6 +20,7 @@ import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.SessionRequest;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.TransactionRequest;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One application connection to the cluster, with its sockets to nodes, its session and its
@@ -296,6 +298,18 @@ public final class ClusterClient implements AutoCloseable {
     return state.conflict;
   }
 
+  /** Rolls back the open transaction, if any, because the error's SQLSTATE promises that. */
+  void loseTransaction(SQLException conflict) throws SQLException {
+    lock.lock();
+    try {
+      if (state.transaction != null) {
+        transactions.lose(state.transaction, conflict);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Like {@link #endTransaction}, but statements fail even if no transaction was open. */
   public void requireRollback(SQLException reason) throws SQLException {
     lock.lock();
@@ -402,6 +416,11 @@ public final class ClusterClient implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Describes statements under these settings, since the search path decides what they mean. */
+  public void describeWith(Supplier<SessionSettings> settings) {
+    state.settings = settings;
   }
 
   /**
@@ -580,6 +599,11 @@ public final class ClusterClient implements AutoCloseable {
   /** Returns whether {@link #runFor} is running for the statement. */
   public boolean isWorkingFor(Statement statement) {
     return scope.belongsTo(statement);
+  }
+
+  /** Returns the statement for which the connection is working, or null. */
+  public Statement runningStatement() {
+    return scope.owner();
   }
 
   /**

@@ -19,7 +19,7 @@ final class DescribeStatement extends Operation {
 
   DescribeStatement(ClientState state, String sql, int statement) {
     this.state = state;
-    this.message = new ClientMessage.Describe(sql, statement);
+    this.message = new ClientMessage.Describe(sql, statement, state.settings.get());
   }
 
   @Override

@@ -175,6 +175,12 @@ public record ExecutionRequest(
         readOnly, result, keys, fetchSize, maxRows, timeoutMillis, List.of(call), settings);
   }
 
+  /** Returns a copy with other calls. */
+  public ExecutionRequest with(List<StatementCall> others) {
+    return new ExecutionRequest(
+        readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, others, settings);
+  }
+
   /** Returns a copy whose parameters have no bound types. */
   ExecutionRequest withoutTypes() {
     List<StatementCall> untyped =

@@ -14,6 +14,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerPush.FeedMoved;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -46,6 +47,7 @@ final class ReplicaReads {
   private final ReadConsistency consistency;
   private final boolean supportsStandardMode;
   private final boolean isPostgresql;
+  private final SessionSettings initialSettings;
 
   /**
    * The Raft log index that the local replica must have reached before it may answer this
@@ -63,6 +65,7 @@ final class ReplicaReads {
     this.supportsStandardMode =
         Boolean.parseBoolean(client.options().properties().get(SqlModes.SUPPORTS_STANDARD));
     this.isPostgresql = Dialects.isPostgresql(client.options().properties());
+    this.initialSettings = SessionSettings.ofProperties(client.options().properties());
     this.shared = SharedReplica.acquire(client.cluster(), client.welcome().clusterId(), options);
     this.replica = shared.replica();
     state.replicaFloor = shared.floor();
@@ -156,7 +159,7 @@ final class ReplicaReads {
     boolean atNode =
         consistency == ReadConsistency.LINEARIZABLE || (state.transaction != null && local == null);
     long schemaId = atNode ? 0 : replica.schemaId(sql, requirements(floor()));
-    SharedReplica.Text text = new SharedReplica.Text(sql, isPostgresql);
+    SharedReplica.Text text = new SharedReplica.Text(sql, isPostgresql, searchPath());
     Described description = shared.description(text, schemaId);
     if (description == null) {
       description = client.describeAtNode(sql, 0, readOnly);
@@ -171,9 +174,8 @@ final class ReplicaReads {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return remote(RemoteReason.LINEARIZABLE);
     }
-    // The replica does not handle executeUpdate or executeBatch. With batches excluded, the code
-    // below can assume one statement with one row of parameters.
-    if (request.expectation() == Expectation.COUNT) {
+    // The replica runs one statement with one row of parameters, and so no batch or split text.
+    if (request.expectation() == Expectation.COUNT || request.calls().size() > 1) {
       return remote(RemoteReason.UNSUPPORTED);
     }
     StatementCall call = request.calls().get(0);
@@ -218,7 +220,24 @@ final class ReplicaReads {
             ? Long.MAX_VALUE
             : TimeUnit.MILLISECONDS.toNanos(client.options().maxStalenessMillis());
     return new Requirements(
-        floor, ageNanosMax, supportsStandardMode && client.welcome().standardMode(), isPostgresql);
+        floor,
+        ageNanosMax,
+        supportsStandardMode && client.welcome().standardMode(),
+        isPostgresql,
+        searchPath(),
+        client.options().user(),
+        initialSettings.get(SessionSettings.LITERAL_FLOATS) != null,
+        initialSettings.get(SessionSettings.LONG_QUOTIENTS) != null);
+  }
+
+  /** Returns the path on which a node would look names up. */
+  private String searchPath() {
+    String path = state.settings.get().get(SessionSettings.SEARCH_PATH);
+    path = path == null ? initialSettings.get(SessionSettings.SEARCH_PATH) : path;
+    if (initialSettings.get(SessionSettings.REAL_SCHEMAS) == null) {
+      return path == null ? "public" : path + ", public";
+    }
+    return path == null ? "\"$user\", public" : path;
   }
 
   /** Releases the replica. Call once, from any thread. */

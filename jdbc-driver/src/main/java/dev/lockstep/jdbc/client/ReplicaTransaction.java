@@ -94,7 +94,7 @@ final class ReplicaTransaction {
   }
 
   private static ExecutionRequest ifFeedEndsAt(String feed, long position) {
-    String name = '"' + feed.replace("\"", "\"\"") + '"';
+    String name = "main.\"" + feed.replace("\"", "\"\"") + '"';
     String sql = "SELECT 1 WHERE (SELECT max(position) FROM " + name + ") = ?";
     StatementCall call = new StatementCall(sql, List.<Object[]>of(new Object[] {position}));
     return new ExecutionRequest(true, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, 0, List.of(call));

@@ -34,7 +34,7 @@ final class SharedReplica {
   private record Key(Cluster cluster, String user, Path directory, String feed) {}
 
   /** A query as a connection of one dialect has sent it. */
-  record Text(String sql, boolean isPostgresql) {}
+  record Text(String sql, boolean isPostgresql, String searchPath) {}
 
   private record CachedDescription(Described description, long schemaId, long sinceNanos) {}
 

@@ -91,7 +91,7 @@ final class Transaction {
 
   // The time that the transaction's SQL sees as "now", as reported by the node; 0 before the first
   // response.
-  private long clockMillis;
+  private long clock;
   private long seed;
 
   /** Creates a transaction that begins with the given request. */
@@ -135,13 +135,13 @@ final class Transaction {
   /** Returns the options with which a node begins or resumes this transaction. */
   TransactionParameters parameters() {
     return isReadCommitted()
-        ? options.transaction().readCommitted(clockMillis, earlyTime.millisLeft(System.nanoTime()))
+        ? options.transaction().readCommitted(clock, earlyTime.millisLeft(System.nanoTime()))
         : options.transaction();
   }
 
   /** Records the clock of an early read. There is nothing to replay or to certify. */
   void readEarly(Receipt receipt) {
-    clockMillis = receipt.clockMillis();
+    clock = receipt.clock();
     seed = receipt.seed();
     hasReadEarly = true;
   }
@@ -193,7 +193,7 @@ final class Transaction {
     Transaction copy = new Transaction(state, options, script.copy());
     copy.foreignKeys = false;
     copy.earlyTime = earlyTime;
-    copy.clockMillis = clockMillis;
+    copy.clock = clock;
     copy.seed = seed;
     return copy;
   }
@@ -257,7 +257,7 @@ final class Transaction {
     Transaction next = new Transaction(state, options, streamed.before().copy());
     next.access = Access.SUCCESSOR;
     next.foreignKeys = foreignKeys;
-    next.clockMillis = clockMillis;
+    next.clock = clock;
     next.seed = seed;
     return next;
   }
@@ -277,7 +277,7 @@ final class Transaction {
     boolean losesClock = hasReadEarly && !isReadOnly() && version < Isolation.VERSION;
     return !script.isEmpty()
         || ((isSuccessor() || losesClock)
-            && clockMillis != 0
+            && clock != 0
             && version >= TransactionRequest.Resume.NO_STEPS_VERSION);
   }
 
@@ -392,7 +392,7 @@ final class Transaction {
    */
   void took(ExecutionRequest request, Stepped step, List<Cursor> cursors) {
     Receipt receipt = step.receipt();
-    clockMillis = receipt.clockMillis();
+    clock = receipt.clock();
     seed = receipt.seed();
     onlyRead = onlyRead && isRead(request, step);
     commitCertain = step.commitCertain();
@@ -453,7 +453,7 @@ final class Transaction {
         renumber(),
         isReadOnly(),
         parameters(),
-        clockMillis,
+        clock,
         seed,
         timeoutMillis,
         options.consistency().atNode(),

@@ -206,8 +206,8 @@ final class TransactionRunner {
   }
 
   /**
-   * Rolls a transaction back after the result of one of its early reads was lost with 40001, since
-   * that SQLSTATE promises a rollback. Does nothing if the transaction is over.
+   * Rolls a transaction back after a conflict outside its steps, such as the loss of an early
+   * read's result, since the SQLSTATE promises a rollback. Does nothing if the transaction is over.
    */
   void lose(Transaction transaction, SQLException conflict) throws SQLException {
     if (transaction == state.transaction && !transaction.isEnded()) {

@@ -175,6 +175,35 @@ public final class ConnectionProperty<T> {
           "true: a transaction at READ COMMITTED is serializable from its first write or lock on."
               + " false: it relies on row locks, as in PostgreSQL.");
 
+  public static final ConnectionProperty<Boolean> REAL_SCHEMAS =
+      new ConnectionProperty<>(
+          "realSchemas",
+          "false",
+          flag(),
+          "true: CREATE SCHEMA creates a schema, and search_path can be set. false: CREATE SCHEMA"
+              + " gives public a second name.");
+
+  static final ConnectionProperty<Boolean> LITERAL_FLOATS =
+      new ConnectionProperty<>(
+          "literalFloats",
+          "false",
+          flag(),
+          "true: a bound Float equals its literal in a REAL column. false: it is widened.");
+
+  static final ConnectionProperty<Boolean> LONG_QUOTIENTS =
+      new ConnectionProperty<>(
+          "longQuotients",
+          "false",
+          flag(),
+          "true: a quotient of decimals has as many digits as in PostgreSQL. false: it has 15.");
+
+  static final ConnectionProperty<Boolean> NUMERIC_OIDS =
+      new ConnectionProperty<>(
+          "numericOids",
+          "false",
+          flag(),
+          "true: a selected OID is a number, as in PostgreSQL. false: it is the object's name.");
+
   public static final ConnectionProperty<WireTransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
           "transactionMode",
@@ -205,6 +234,13 @@ public final class ConnectionProperty<T> {
               Map.entry("conservative", true)),
           "never or conservative: after a failed statement, everything fails with 25P02 until a"
               + " rollback, as in PostgreSQL. always: only that statement is undone.");
+
+  public static final ConnectionProperty<Boolean> PG_CONNECTION =
+      new ConnectionProperty<>(
+          "pgConnection",
+          "false",
+          flag(),
+          "Whether a connection unwraps to pgjdbc's PGConnection, which the application brings.");
 
   public static final ConnectionProperty<Integer> TRANSACTION_TIMEOUT =
       new ConnectionProperty<>(
@@ -297,8 +333,9 @@ public final class ConnectionProperty<T> {
               Map.entry(Dialects.POSTGRESQL, Dialect.POSTGRESQL),
               Map.entry("postgresql15", Dialect.POSTGRESQL_15)),
           "postgresql15: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
-              + " defaults of sqlMode, isolation, requireRollback, databaseProductName,"
-              + " autosave and certifyQueries. postgresql: the same without the last two.");
+              + " defaults of sqlMode, isolation, requireRollback, databaseProductName, autosave,"
+              + " certifyQueries, realSchemas, numericOids, literalFloats and longQuotients."
+              + " postgresql: the same without the last six.");
 
   public static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
@@ -440,9 +477,14 @@ public final class ConnectionProperty<T> {
           LOAD_BALANCE_HOSTS,
           ISOLATION,
           CERTIFY_QUERIES,
+          REAL_SCHEMAS,
+          LITERAL_FLOATS,
+          LONG_QUOTIENTS,
+          NUMERIC_OIDS,
           TRANSACTION_MODE,
           REQUIRE_ROLLBACK,
           AUTOSAVE,
+          PG_CONNECTION,
           TRANSACTION_TIMEOUT,
           TRANSACTION_IDLE_TIMEOUT,
           TRANSACTION_TURN_TIMEOUT,

@@ -45,6 +45,11 @@ public final class ConnectionSettings {
       Map.ofEntries(
           Map.entry(ConnectionProperty.TRANSACTION_TIMEOUT, "0"),
           Map.entry(ConnectionProperty.AUTOSAVE, "never"),
+          Map.entry(ConnectionProperty.PG_CONNECTION, "true"),
+          Map.entry(ConnectionProperty.REAL_SCHEMAS, "true"),
+          Map.entry(ConnectionProperty.NUMERIC_OIDS, "true"),
+          Map.entry(ConnectionProperty.LITERAL_FLOATS, "true"),
+          Map.entry(ConnectionProperty.LONG_QUOTIENTS, "true"),
           Map.entry(ConnectionProperty.CERTIFY_QUERIES, "false"));
 
   private final String url;

@@ -4,7 +4,7 @@ package dev.lockstep.jdbc.config;
 public final class DriverVersion {
   static final String NAME = "Lockstep JDBC Driver";
   public static final int MAJOR = 0;
-  public static final int MINOR = 4;
+  public static final int MINOR = 5;
   public static final String TEXT = MAJOR + "." + MINOR + ".0";
 
   /** The JDBC version that the driver implements. */

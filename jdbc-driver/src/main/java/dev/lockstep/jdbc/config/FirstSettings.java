@@ -28,7 +28,19 @@ public final class FirstSettings {
       first.put(SessionSettings.TIME_ZONE, ZoneNames.of(zone));
     }
     if (!settings.searchPath().isEmpty()) {
-      first.put("search_path", settings.searchPath());
+      first.put(SessionSettings.SEARCH_PATH, settings.searchPath());
+    }
+    if (settings.get(ConnectionProperty.REAL_SCHEMAS)) {
+      first.put(SessionSettings.REAL_SCHEMAS, "on");
+    }
+    if (settings.get(ConnectionProperty.LITERAL_FLOATS)) {
+      first.put(SessionSettings.LITERAL_FLOATS, "on");
+    }
+    if (settings.get(ConnectionProperty.LONG_QUOTIENTS)) {
+      first.put(SessionSettings.LONG_QUOTIENTS, "on");
+    }
+    if (settings.get(ConnectionProperty.NUMERIC_OIDS)) {
+      first.put(SessionSettings.NUMERIC_OIDS, "on");
     }
     if (settings.get(ConnectionProperty.ISOLATION).orElse(null) == Isolation.READ_COMMITTED) {
       first.put(ISOLATION, Isolation.READ_COMMITTED.sqlName());

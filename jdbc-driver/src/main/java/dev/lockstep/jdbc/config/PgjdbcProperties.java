@@ -22,8 +22,12 @@ final class PgjdbcProperties {
   /** The values with which such a property demands nothing. */
   private static final Set<String> NO_DEMAND = Set.of("", "false", "disable", "allow", "prefer");
 
-  /** The properties that describe what Lockstep does anyway, or how pgjdbc does its work. */
-  private static final Set<String> HARMLESS = Set.of("stringtype", "preferQueryMode");
+  /**
+   * The properties that describe what Lockstep does anyway, or how pgjdbc does its work. The
+   * callback, which DBeaver always names, serves only a client's key, and that is refused.
+   */
+  private static final Set<String> HARMLESS =
+      Set.of("stringtype", "preferQueryMode", "prepareThreshold", "sslpasswordcallback");
 
   private static final Map<String, String> SERVER_TYPES =
       Map.of(

@@ -65,6 +65,7 @@ public enum DriverSqlState {
   /** The cluster has no database of that name. */
   UNKNOWN_DATABASE("3D000"),
   TRANSACTION_LOST("40001"),
+  DEADLOCK_DETECTED("40P01"),
   /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),
   UNKNOWN_COLUMN("42703"),

@@ -20,7 +20,7 @@ public final class NodeFailure extends Exception {
   private final transient Failure failure;
 
   public NodeFailure(Failure failure) {
-    super(failure.message(), null, false, false);
+    super(failure.message());
     this.failure = failure;
   }
 

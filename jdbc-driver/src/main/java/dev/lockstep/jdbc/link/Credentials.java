@@ -14,6 +14,10 @@ import java.util.List;
  * @param tls the TLS settings
  */
 public record Credentials(ScramPassword password, ScramPassword nodeSecret, TlsClient tls) {
+  Credentials with(ScramPassword other) {
+    return new Credentials(other, nodeSecret, tls);
+  }
+
   /**
    * Returns the password to log in with: the embedded node's secret if the node asks for that,
    * otherwise the user's password.

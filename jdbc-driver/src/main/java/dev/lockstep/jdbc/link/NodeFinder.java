@@ -243,14 +243,22 @@ public final class NodeFinder {
   }
 
   private Link connect(NodeAddress address, TlsClient tls, int timeoutMillis) throws IOException {
+    Credentials given = options.credentials();
+    try {
+      return connect(address, tls, given, timeoutMillis);
+    } catch (HandshakeRefusedException e) {
+      if (given.password() == null || !given.password().mayFailByMark(e.failure().sqlState())) {
+        throw e;
+      }
+      return connect(address, tls, given.with(given.password().withoutMark()), timeoutMillis);
+    }
+  }
+
+  private Link connect(
+      NodeAddress address, TlsClient tls, Credentials credentials, int timeoutMillis)
+      throws IOException {
     return new Link(
-        address,
-        hello(),
-        options.credentials(),
-        tls,
-        timeoutMillis,
-        options.keepAlive(),
-        cluster::observe);
+        address, hello(), credentials, tls, timeoutMillis, options.keepAlive(), cluster::observe);
   }
 
   private Optional<Link> openExpectedLeader(long deadline) throws SQLException {

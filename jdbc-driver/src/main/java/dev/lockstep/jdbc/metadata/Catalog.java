@@ -65,7 +65,7 @@ final class Catalog {
     boolean isSystem() {
       return type.equals("shadow")
           || name.regionMatches(true, 0, "sqlite_", 0, 7)
-          || (isView() && name.matches("(?s)lockstep_((type|routine|trigger)_.*|schema)"));
+          || (isView() && name.matches("(?s)lockstep_((type|routine|trigger)_.*|schema(_.*)?)"));
     }
 
     boolean isView() {
@@ -118,6 +118,7 @@ final class Catalog {
    * A column of an index.
    *
    * @param column the column name, or the text of the indexed expression
+   * @param order "A" for ascending, "D" for descending, or null for an inverted index
    * @param condition the WHERE clause of a partial index, otherwise null
    */
   record IndexColumn(
@@ -126,10 +127,10 @@ final class Catalog {
       boolean unique,
       int position,
       String column,
-      boolean descending,
+      String order,
       String condition) {
     IndexColumn inIndex(String name) {
-      return new IndexColumn(table, name, unique, position, column, descending, condition);
+      return new IndexColumn(table, name, unique, position, column, order, condition);
     }
   }
 
@@ -207,7 +208,7 @@ final class Catalog {
 
   /** Returns the keyword for a default that the standard mode has made from the clock. */
   private static String asDeclared(String storedDefault) {
-    return switch (text(storedDefault)) {
+    return switch (text(storedDefault).replaceFirst("('subsec', )?'subsecond'", "'subsec'")) {
       case "replace(datetime('now', 'subsec'), '.000', '')", "datetime('now', '+0.5 seconds')" ->
           "CURRENT_TIMESTAMP";
       case "replace(time('now', 'subsec'), '.000', '')", "time('now', '+0.5 seconds')" ->
@@ -357,17 +358,20 @@ final class Catalog {
                     "pragma_table_list t, pragma_index_list(t.name, 'main') i,"
                         + " pragma_index_xinfo(i.name, 'main') x")
                 + " AND t.type <> 'view' AND x.key = 1 AND i.\"unique\" >= ?"
+                // The nodes keep these companions beside an index.
+                + " AND i.name NOT GLOB '*_lockstep_key_????????'"
                 + " ORDER BY i.\"unique\" DESC, i.name, x.seqno",
             row -> {
               IndexDeclaration declared = IndexDeclaration.of(row.getString(7));
               String column = row.getString(5);
+              String order = row.getInt(6) != 0 ? "D" : "A";
               return new IndexColumn(
                   row.getString(1),
                   row.getString(2),
                   row.getInt(3) != 0,
                   row.getInt(4),
                   column == null ? declared.term(row.getInt(4)) : column,
-                  row.getInt(6) != 0,
+                  declared.isInverted() ? null : order,
                   declared.condition());
             },
             exactly(table),

@@ -8,9 +8,13 @@ import java.util.List;
  *
  * @param terms the indexed columns or expressions as written, without ASC or DESC
  * @param condition the WHERE clause of a partial index, otherwise null
+ * @param isInverted whether the index is one {@code USING gin}, which has no order
  */
-record IndexDeclaration(List<String> terms, String condition) {
-  private static final IndexDeclaration NONE = new IndexDeclaration(List.of(), null);
+record IndexDeclaration(List<String> terms, String condition, boolean isInverted) {
+  private static final IndexDeclaration NONE = new IndexDeclaration(List.of(), null, false);
+
+  /** The function that a node writes around each key of an inverted index. */
+  private static final String INVERTED_KEY = "lockstep_gin";
 
   /**
    * Parses a CREATE INDEX statement.
@@ -23,6 +27,10 @@ record IndexDeclaration(List<String> terms, String condition) {
     }
     List<DriverSqlToken> tokens = DriverSqlToken.of(sql);
     DeclarationParts parts = DeclarationParts.of(tokens, 0);
+    List<DriverSqlToken> first = parts.parts().get(0);
+    if (first.size() > 1 && first.get(0).is(INVERTED_KEY) && first.get(1).is("(")) {
+      return ofInverted(sql, tokens, parts);
+    }
     List<String> terms = new ArrayList<>();
     for (List<DriverSqlToken> part : parts.parts()) {
       int end = part.size();
@@ -30,16 +38,31 @@ record IndexDeclaration(List<String> terms, String condition) {
         end--;
       }
       if (end > 0) {
-        terms.add(sql.substring(part.get(0).start(), part.get(end - 1).end()));
+        terms.add(text(sql, part.subList(0, end)));
       }
     }
     boolean partial = parts.end() + 1 < tokens.size() && tokens.get(parts.end()).is("WHERE");
     return new IndexDeclaration(
         List.copyOf(terms),
-        partial
-            ? sql.substring(
-                tokens.get(parts.end() + 1).start(), tokens.get(tokens.size() - 1).end())
-            : null);
+        partial ? text(sql, tokens.subList(parts.end() + 1, tokens.size())) : null,
+        false);
+  }
+
+  /** Reads {@code (lockstep_gin('gin', key), …) WHERE 0 = 1 [AND (condition)]}. */
+  private static IndexDeclaration ofInverted(
+      String sql, List<DriverSqlToken> tokens, DeclarationParts parts) {
+    List<String> terms = new ArrayList<>();
+    for (List<DriverSqlToken> call : parts.parts()) {
+      List<DriverSqlToken> key = DeclarationParts.of(call, 0).parts().get(1);
+      terms.add(key.size() == 1 ? key.get(0).text() : text(sql, key));
+    }
+    List<DriverSqlToken> condition = DeclarationParts.of(tokens, parts.end()).parts().get(0);
+    return new IndexDeclaration(
+        List.copyOf(terms), condition.isEmpty() ? null : text(sql, condition), true);
+  }
+
+  private static String text(String sql, List<DriverSqlToken> tokens) {
+    return sql.substring(tokens.get(0).start(), tokens.get(tokens.size() - 1).end());
   }
 
   /** Returns the indexed column or expression at a one-based position, or null if there is none. */

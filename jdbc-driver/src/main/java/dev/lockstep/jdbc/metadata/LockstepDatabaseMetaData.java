@@ -388,7 +388,7 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
                 (long) tableIndexOther,
                 (long) column.position(),
                 column.column(),
-                column.descending() ? "D" : "A",
+                column.order(),
                 0L,
                 0L,
                 column.condition()));

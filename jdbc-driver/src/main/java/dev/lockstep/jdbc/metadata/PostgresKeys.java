@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Gives the foreign keys and indexes of SQLite's catalog the names that PostgreSQL would give them.
- * A table of null stands for all tables.
+ * Tables and indexes have their stored names. A table of null stands for all tables.
  */
 final class PostgresKeys {
   private final Catalog stored;
@@ -121,29 +121,35 @@ final class PostgresKeys {
   }
 
   /** Returns the columns of the indexes in JDBC's order. Each key has one, also a rowid. */
-  List<IndexColumn> indexes(String table, boolean uniqueOnly) throws SQLException {
+  List<IndexColumn> indexes(SelectedSchemas schemas, String table, boolean uniqueOnly)
+      throws SQLException {
     List<IndexColumn> all = new ArrayList<>();
     Set<String> ofKeys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (Key key : uniqueKeys(table)) {
-      ofKeys.add(key.name());
+      String index = TableName.ofStored(key.table()).sibling(key.name());
+      ofKeys.add(index);
       for (int i = 0; i < key.columns().size(); i++) {
         String column = key.columns().get(i);
-        all.add(new IndexColumn(key.table(), key.name(), true, i + 1, column, false, null));
+        all.add(new IndexColumn(key.table(), index, true, i + 1, column, "A", null));
       }
     }
     List<IndexColumn> others = new ArrayList<>(stored.indexes(table, uniqueOnly));
-    others.removeIf(each -> each.index().startsWith("sqlite_") || ofKeys.contains(each.index()));
-    all.addAll(others.isEmpty() ? others : named(others, table));
+    others.removeIf(each -> each.index().startsWith("sqlite_"));
+    others.replaceAll(each -> each.inIndex(TableName.ofStored(each.table()).sibling(each.index())));
+    others.removeIf(each -> ofKeys.contains(each.index()));
+    all.addAll(others.isEmpty() ? others : named(others, schemas, table));
     all.sort(
         Comparator.comparing((IndexColumn column) -> !column.unique())
             .thenComparing(IndexColumn::index));
     return all;
   }
 
-  private List<IndexColumn> named(List<IndexColumn> columns, String table) throws SQLException {
+  private List<IndexColumn> named(List<IndexColumn> columns, SelectedSchemas schemas, String table)
+      throws SQLException {
     Map<String, String> indexes = inAnyCase(described.indexNames(table));
+    String pattern = table == null ? null : Catalog.exactly(TableName.localPart(table));
     Map<String, List<String>> ofTables =
-        described.columns(Catalog.exactly(table), null).stream()
+        described.columns(schemas, pattern, null).stream()
             .collect(
                 Collectors.groupingBy(
                     PostgresCatalog.Column::table,
@@ -160,7 +166,7 @@ final class PostgresKeys {
                 each.unique(),
                 each.position(),
                 spelled(each.column(), ofTables.get(owner)),
-                each.descending(),
+                each.order(),
                 each.condition()));
       }
     }

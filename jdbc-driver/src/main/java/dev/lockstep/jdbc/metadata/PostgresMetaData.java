@@ -14,25 +14,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The metadata of a connection with {@code dialect=postgresql}, as pgjdbc gives it for PostgreSQL
- * 15. The catalog is the database, the schema is {@code public}, and names match in their case. The
- * driver's own name stays, so that a program can still tell Lockstep from PostgreSQL.
+ * 15. The catalog is the database, and names match in their case. The driver's own name stays, so
+ * that a program can still tell Lockstep from PostgreSQL.
  */
 public final class PostgresMetaData extends LockstepDatabaseMetaData {
   private static final int MAJOR_VERSION = 15;
 
   private final MetaDataSource source;
   private final Catalog stored;
-  private final PostgresCatalog described;
 
   public PostgresMetaData(MetaDataSource source) {
     super(source);
     this.source = source;
     this.stored = new Catalog(source);
-    this.described = new PostgresCatalog(stored);
   }
 
   @Override
@@ -98,7 +97,7 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
 
   @Override
   public ResultSet getSchemas(String catalog, String pattern) throws SQLException {
-    List<String> names = new ArrayList<>(described.schemaNames());
+    List<String> names = new ArrayList<>(new PostgresCatalog(stored).schemas().names());
     Collections.addAll(names, "information_schema", "pg_catalog");
     return result(
         ResultShape.SCHEMAS,
@@ -113,7 +112,7 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   public ResultSet getTableTypes() throws SQLException {
     return result(
         ResultShape.TABLE_TYPES,
-        Stream.of("INDEX", "SEQUENCE", "SYSTEM TABLE", "TABLE", "VIEW")
+        Stream.of("INDEX", "MATERIALIZED VIEW", "SEQUENCE", "SYSTEM TABLE", "TABLE", "VIEW")
             .map(type -> row(type))
             .toList());
   }
@@ -126,12 +125,11 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     }
     return rows(
         ResultShape.TABLES,
-        catalog,
-        schema,
-        rows -> {
+        select(catalog, schema),
+        (in, rows) -> {
           Map<String, Remarks> remarks = remarks(pattern);
           List<String> wanted = types == null ? null : Arrays.asList(types);
-          for (Relation each : described.relations(orAll(pattern), wanted)) {
+          for (Relation each : in.described().relations(in.schemas(), orAll(pattern), wanted)) {
             String remark = remarks.getOrDefault(each.name(), Remarks.NONE).ofTable();
             rows.add(each.name(), each.type(), remark, "", "", "", "", "");
           }
@@ -139,7 +137,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   }
 
   private Map<String, Remarks> remarks(String tablePattern) throws SQLException {
-    return inAnyCase(stored.remarks(orAll(tablePattern)));
+    // The stored name may begin with a schema.
+    return inAnyCase(stored.remarks(orAll(tablePattern) == null ? null : "%" + tablePattern));
   }
 
   private static <T> Map<String, T> inAnyCase(Map<String, T> byName) {
@@ -156,11 +155,11 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     }
     return rows(
         ResultShape.COLUMNS,
-        catalog,
-        schema,
-        rows -> {
+        select(catalog, schema),
+        (in, rows) -> {
           Map<String, Remarks> remarks = remarks(tables);
-          for (PostgresCatalog.Column column : described.columns(orAll(tables), orAll(columns))) {
+          for (PostgresCatalog.Column column :
+              in.described().columns(in.schemas(), orAll(tables), orAll(columns))) {
             rows.add(columnRow(column, remarks.getOrDefault(column.table(), Remarks.NONE)));
           }
         });
@@ -199,10 +198,9 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   public ResultSet getPrimaryKeys(String catalog, String schema, String table) throws SQLException {
     return rows(
         ResultShape.PRIMARY_KEYS,
-        catalog,
-        schema,
-        rows -> {
-          for (Key key : primaryKeys(table)) {
+        selectByName(catalog, schema),
+        (in, rows) -> {
+          for (Key key : primaryKeys(in, table)) {
             for (int i = 0; i < key.columns().size(); i++) {
               rows.add(key.table(), key.columns().get(i), i + 1L, key.name());
             }
@@ -210,12 +208,17 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
         });
   }
 
-  private List<Key> primaryKeys(String table) throws SQLException {
-    return keys().uniqueKeys(orAll(table)).stream().filter(Key::isPrimary).toList();
+  private List<Key> primaryKeys(Selection in, String table) throws SQLException {
+    List<Key> keys = new ArrayList<>();
+    for (String each : in.schemas().stored(orAll(table))) {
+      keys.addAll(keys(in).uniqueKeys(each));
+    }
+    keys.removeIf(key -> !key.isPrimary() || in.schemas().of(key.table()) == null);
+    return keys;
   }
 
-  private PostgresKeys keys() {
-    return new PostgresKeys(stored, described);
+  private PostgresKeys keys(Selection in) {
+    return new PostgresKeys(stored, in.described());
   }
 
   @Override
@@ -223,10 +226,12 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       String catalog, String schema, String table, int scope, boolean nullable)
       throws SQLException {
     List<Object[]> rows = new ArrayList<>();
-    for (Key key : schemaFor(catalog, schema) == null ? List.<Key>of() : primaryKeys(table)) {
-      for (PostgresCatalog.Column column : described.columns(Catalog.exactly(key.table()), null)) {
+    Selection in = selectByName(catalog, schema);
+    for (Key key : primaryKeys(in, table)) {
+      String name = Catalog.exactly(TableName.localPart(key.table()));
+      for (PostgresCatalog.Column column : in.described().columns(in.schemas(), name, null)) {
         PostgresType type = column.type();
-        if (key.columns().contains(column.name())) {
+        if (column.table().equals(key.table()) && key.columns().contains(column.name())) {
           rows.add(
               row(
                   (long) scope,
@@ -246,7 +251,13 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   @Override
   public ResultSet getImportedKeys(String catalog, String schema, String table)
       throws SQLException {
-    return getCrossReference(catalog, schema, null, catalog, schema, table);
+    return getCrossReference(catalog, null, null, catalog, schema, table);
+  }
+
+  @Override
+  public ResultSet getExportedKeys(String catalog, String schema, String table)
+      throws SQLException {
+    return getCrossReference(catalog, schema, table, catalog, null, null);
   }
 
   @Override
@@ -258,15 +269,22 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       String childSchema,
       String child)
       throws SQLException {
-    String schema = schemaFor(childCatalog, childSchema);
+    PostgresCatalog described = new PostgresCatalog(stored);
+    // Both ends of a key show public under the name by which the caller has asked for it.
+    String asked = orAll(childSchema) == null ? parentSchema : childSchema;
+    SelectedSchemas parents = named(described, parentCatalog, parentSchema, asked);
+    SelectedSchemas children = named(described, childCatalog, childSchema, asked);
     return rows(
         ResultShape.FOREIGN_KEYS,
-        parentCatalog,
-        parentSchema,
-        rows -> {
-          List<Catalog.ForeignKey> columns =
-              new ArrayList<>(
-                  schema == null ? List.of() : keys().foreignKeys(orAll(child), orAll(parent)));
+        new Selection(described, parents),
+        (in, rows) -> {
+          List<Catalog.ForeignKey> columns = new ArrayList<>();
+          for (String from : children.stored(orAll(child))) {
+            for (String to : parents.stored(orAll(parent))) {
+              columns.addAll(keys(in).foreignKeys(from, to));
+            }
+          }
+          columns.removeIf(key -> children.of(key.table()) == null);
           columns.sort(
               Comparator.comparing(Catalog.ForeignKey::parent)
                   .thenComparing(Catalog.ForeignKey::table)
@@ -276,8 +294,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
                 key.parent(),
                 key.parentColumn(),
                 source.database(),
-                schema,
-                key.table(),
+                children.of(key.table()),
+                TableName.localPart(key.table()),
                 key.column(),
                 (long) key.position(),
                 rule(key.onUpdate()),
@@ -295,19 +313,22 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       throws SQLException {
     return rows(
         ResultShape.INDEXES,
-        catalog,
-        schema,
-        rows -> {
-          for (Catalog.IndexColumn column : keys().indexes(orAll(table), unique)) {
+        selectByName(catalog, schema),
+        (in, rows) -> {
+          List<Catalog.IndexColumn> columns = new ArrayList<>();
+          for (String each : in.schemas().stored(orAll(table))) {
+            columns.addAll(keys(in).indexes(in.schemas(), each, unique));
+          }
+          for (Catalog.IndexColumn column : columns) {
             rows.add(
                 column.table(),
                 column.unique() ? 0L : 1L,
                 null,
-                column.index(),
+                TableName.localPart(column.index()),
                 (long) tableIndexOther,
                 (long) column.position(),
                 column.column(),
-                column.descending() ? "D" : "A",
+                column.order(),
                 0L,
                 0L,
                 column.condition());
@@ -318,7 +339,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   @Override
   public ResultSet getTypeInfo() throws SQLException {
     Stream<PostgresType> enums =
-        described.enums().stream().map(name -> PostgresTypeInfo.ofEnum(name, false));
+        new PostgresCatalog(stored)
+            .enums().stream().map(name -> PostgresTypeInfo.ofEnum(name, false));
     return result(
         ResultShape.TYPE_INFO,
         Stream.concat(PostgresTypeInfo.listed(), enums)
@@ -337,10 +359,9 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   public ResultSet getFunctions(String catalog, String schema, String pattern) throws SQLException {
     return rows(
         ResultShape.FUNCTIONS,
-        catalog,
-        schema,
-        rows -> {
-          for (Routine each : described.routines("FUNCTION", orAll(pattern))) {
+        select(catalog, schema),
+        (in, rows) -> {
+          for (Routine each : in.described().routines("FUNCTION", orAll(pattern))) {
             long type = each.returnsRows() ? functionReturnsTable : functionNoTable;
             rows.add(each.name(), each.remarks(), type, each.specificName());
           }
@@ -352,10 +373,9 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       throws SQLException {
     return rows(
         ResultShape.PROCEDURES,
-        catalog,
-        schema,
-        rows -> {
-          for (Routine each : described.routines("PROCEDURE", orAll(pattern))) {
+        select(catalog, schema),
+        (in, rows) -> {
+          for (Routine each : in.described().routines("PROCEDURE", orAll(pattern))) {
             long type = procedureReturnsResult;
             rows.add(each.name(), null, null, null, each.remarks(), type, each.specificName());
           }
@@ -367,9 +387,8 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       throws SQLException {
     return rows(
         ResultShape.FUNCTION_COLUMNS,
-        catalog,
-        schema,
-        rows -> addParameters(rows, "FUNCTION", pattern, columns));
+        select(catalog, schema),
+        (in, rows) -> addParameters(in.described(), rows, "FUNCTION", pattern, columns));
   }
 
   @Override
@@ -377,12 +396,12 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
       String catalog, String schema, String pattern, String columns) throws SQLException {
     return rows(
         ResultShape.PROCEDURE_COLUMNS,
-        catalog,
-        schema,
-        rows -> addParameters(rows, "PROCEDURE", pattern, columns));
+        select(catalog, schema),
+        (in, rows) -> addParameters(in.described(), rows, "PROCEDURE", pattern, columns));
   }
 
-  private void addParameters(Rows rows, String kind, String pattern, String columnPattern)
+  private void addParameters(
+      PostgresCatalog described, Rows rows, String kind, String pattern, String columnPattern)
       throws SQLException {
     boolean isFunction = kind.equals("FUNCTION");
     Map<String, List<Parameter>> declared = described.parameters();
@@ -412,42 +431,70 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
     }
   }
 
-  /** Takes the rows of a result, each without its first two values: the catalog and the schema. */
+  /**
+   * Takes the rows of a result, each without its first two values: the catalog and the schema. The
+   * first value is the stored name of an object.
+   */
   private interface Rows {
     void add(Object... values);
   }
 
   private interface Lister {
-    void list(Rows rows) throws SQLException;
+    void list(Selection in, Rows rows) throws SQLException;
   }
 
-  /** Returns the listed rows if the arguments select the schema, and no rows otherwise. */
-  private ResultSet rows(List<Column> shape, String catalog, String schemaPattern, Lister lister)
-      throws SQLException {
+  /** The catalog as one call reads it, and the schemas that the call asks for. */
+  private record Selection(PostgresCatalog described, SelectedSchemas schemas) {}
+
+  /** Returns those of the listed rows whose objects are in the selected schemas. */
+  private ResultSet rows(List<Column> shape, Selection in, Lister lister) throws SQLException {
     List<Object[]> rows = new ArrayList<>();
-    String schema = schemaFor(catalog, schemaPattern);
-    if (schema != null) {
+    if (!in.schemas().isEmpty()) {
       lister.list(
-          values ->
-              rows.add(
-                  Stream.concat(Stream.of(source.database(), schema), Arrays.stream(values))
-                      .toArray()));
+          in,
+          values -> {
+            String object = (String) values[0];
+            String schema = in.schemas().of(object);
+            if (schema != null) {
+              Stream<String> name =
+                  Stream.of(source.database(), schema, TableName.localPart(object));
+              rows.add(Stream.concat(name, Arrays.stream(values).skip(1)).toArray());
+            }
+          });
     }
     return result(shape, rows);
   }
 
-  /** Returns the name by which the arguments select the schema, or null if they do not. */
-  private String schemaFor(String catalog, String pattern) throws SQLException {
-    String current = source.connection().getSchema();
-    if (!isDatabase(catalog)) {
-      return null;
-    } else if (orAll(pattern) == null || matches(current, pattern)) {
-      return current;
+  private Selection select(String catalog, String pattern) throws SQLException {
+    PostgresCatalog described = new PostgresCatalog(stored);
+    return new Selection(described, matching(described, catalog, pattern, null));
+  }
+
+  private Selection selectByName(String catalog, String schema) throws SQLException {
+    PostgresCatalog described = new PostgresCatalog(stored);
+    return new Selection(described, named(described, catalog, schema, null));
+  }
+
+  /** A name that no schema has is taken as a pattern, which some tools pass. */
+  private SelectedSchemas named(
+      PostgresCatalog described, String catalog, String schema, String preferred)
+      throws SQLException {
+    boolean exists = schema != null && described.schemas().names().contains(schema);
+    return matching(described, catalog, exists ? Catalog.exactly(schema) : schema, preferred);
+  }
+
+  /** If both names of public match, it has the preferred one, or else the connection's. */
+  private SelectedSchemas matching(
+      PostgresCatalog described, String catalog, String pattern, String preferred)
+      throws SQLException {
+    List<String> ofPublic = described.schemas().namesOfPublic();
+    String shown = preferred;
+    if (ofPublic.size() > 1 && (shown == null || !ofPublic.contains(shown))) {
+      shown = source.connection().getSchema();
     }
-    return described.schemaNames().stream()
-        .filter(name -> matches(name, pattern))
-        .findFirst()
-        .orElse(null);
+    Predicate<String> test =
+        name -> isDatabase(catalog) && (orAll(pattern) == null || matches(name, pattern));
+    return new SelectedSchemas(described.schemas(), shown, test);
   }
 
   private boolean isDatabase(String catalog) {

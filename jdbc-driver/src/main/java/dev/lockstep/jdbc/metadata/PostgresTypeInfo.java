@@ -19,6 +19,18 @@ final class PostgresTypeInfo {
                   + " text varchar date time timestamp timestamptz json interval uuid jsonb")
               .split(" "));
 
+  /** The further types of {@code getTypeInfo}, of which the driver knows only the names. */
+  static final List<String> OBJECTS =
+      List.of(
+          "inet",
+          "cidr",
+          "int4range",
+          "int8range",
+          "numrange",
+          "daterange",
+          "tsrange",
+          "tstzrange");
+
   /** The further names of the catalog that are no {@linkplain DeclaredType#isObject objects}. */
   private static final Set<String> UNLISTED =
       Set.of("any", "oid", "point", "record", "trigger", "xml");
@@ -53,9 +65,10 @@ final class PostgresTypeInfo {
 
   /** Returns the built-in types, and their arrays. */
   static Stream<PostgresType> listed() {
+    List<String> all = Stream.concat(LISTED.stream(), OBJECTS.stream()).toList();
     return Stream.concat(
-            LISTED.stream(),
-            LISTED.stream().filter(name -> !name.endsWith("serial")).map(name -> "_" + name))
+            all.stream(),
+            all.stream().filter(name -> !name.endsWith("serial")).map(name -> "_" + name))
         .map(name -> builtIn(name, ""));
   }
 

@@ -8,8 +8,8 @@ import java.util.Locale;
  * node's {@code ColumnType}.
  */
 public final class StandardTypes {
-  /** The number of significant digits that every decimal keeps. */
-  static final int DECIMAL_DIGITS = 15;
+  /** The greatest precision of a decimal. */
+  static final int DECIMAL_DIGITS = 1000;
 
   static final int SECOND_SCALE_MAX = 9;
 

@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.metadata;
 import java.sql.DatabaseMetaData;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +47,10 @@ record TypeInfo(String name, String parameters, String prefix) {
 
   /** The further types of the standard SQL mode. */
   private static final List<TypeInfo> STANDARD =
-      Stream.of("UUID", "JSON", "JSONB", "TIMESTAMPTZ", "BYTEA", "CITEXT", "INTERVAL", "TEXT[]")
+      Stream.concat(
+              Stream.of(
+                  "UUID", "JSON", "JSONB", "TIMESTAMPTZ", "BYTEA", "CITEXT", "INTERVAL", "TEXT[]"),
+              PostgresTypeInfo.OBJECTS.stream().map(name -> name.toUpperCase(Locale.ROOT)))
           .map(name -> new TypeInfo(name, null, "'"))
           .toList();
 
@@ -61,9 +65,17 @@ record TypeInfo(String name, String parameters, String prefix) {
         .toList();
   }
 
+  private DeclaredType declared() {
+    if (PostgresTypeInfo.OBJECTS.contains(name.toLowerCase(Locale.ROOT))) {
+      return DeclaredType.object(name);
+    }
+    return name.equals("TEXT[]")
+        ? DeclaredType.of("TEXT").asArray()
+        : StandardTypes.asDeclared(name);
+  }
+
   private Object[] row(boolean standardMode) {
-    DeclaredType type =
-        name.equals("TEXT[]") ? DeclaredType.of("TEXT").asArray() : StandardTypes.asDeclared(name);
+    DeclaredType type = declared();
     boolean decimal = parameters != null && parameters.endsWith("scale");
     boolean roundsSeconds = standardMode && type.hasSeconds();
     // SQLite's mode puts no limit on a declared scale.

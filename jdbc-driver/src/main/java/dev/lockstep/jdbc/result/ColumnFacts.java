@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.result;
 
 import dev.lockstep.jdbc.config.ConnectionProperty;
+import dev.lockstep.jdbc.metadata.TableName;
 import dev.lockstep.jdbc.text.ColumnNames;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
@@ -113,6 +114,26 @@ public final class ColumnFacts {
    */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();
+  }
+
+  /** Returns the table of a column. Its name is empty if the column is an expression. */
+  TableName table(int index) {
+    String stored = columns.get(index).table();
+    return isStandardMode() ? TableName.ofStored(stored) : new TableName(TableName.PUBLIC, stored);
+  }
+
+  /**
+   * Returns the schema of a column's table, or an empty string for an expression. A tool needs it
+   * to save an edited value to the right table.
+   *
+   * @param only what a connection without real schemas calls {@code public}
+   */
+  String schema(int index, String only) {
+    TableName table = table(index);
+    if (table.name().isEmpty()) {
+      return "";
+    }
+    return table.isInPublic() && !isSet(ConnectionProperty.REAL_SCHEMAS) ? only : table.schema();
   }
 
   boolean isPostgresql() {

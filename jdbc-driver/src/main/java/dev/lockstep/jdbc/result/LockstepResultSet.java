@@ -8,6 +8,7 @@ import dev.lockstep.jdbc.value.Conversions;
 import dev.lockstep.jdbc.value.FieldSize;
 import dev.lockstep.jdbc.value.MemoryBlob;
 import dev.lockstep.jdbc.value.MemoryClob;
+import dev.lockstep.jdbc.value.MemoryXml;
 import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.RowReader;
@@ -26,6 +27,7 @@ import java.sql.NClob;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.sql.SQLXML;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
@@ -325,6 +327,12 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
   }
 
   @Override
+  public SQLXML getSQLXML(int column) throws SQLException {
+    String text = getString(column);
+    return text == null ? null : new MemoryXml(text);
+  }
+
+  @Override
   public String getNString(int column) throws SQLException {
     return getString(column);
   }
@@ -485,6 +493,11 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
   @Override
   public NClob getNClob(String label) throws SQLException {
     return getNClob(findColumn(label));
+  }
+
+  @Override
+  public SQLXML getSQLXML(String label) throws SQLException {
+    return getSQLXML(findColumn(label));
   }
 
   @Override

@@ -152,13 +152,12 @@ public sealed class LockstepResultSetMetaData implements ResultSetMetaData, Self
 
   @Override
   public String getTableName(int column) throws SQLException {
-    return columns.get(index(column)).table();
+    return facts.table(index(column)).name();
   }
 
-  /** Returns "main", or an empty string if the column is an expression. */
   @Override
   public String getSchemaName(int column) throws SQLException {
-    return getTableName(column).isEmpty() ? "" : OwningConnection.SCHEMA;
+    return facts.schema(index(column), facts.isPostgresql() ? "" : OwningConnection.SCHEMA);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 
 /** What a result or an array needs of the connection that it came from. */
 public interface OwningConnection extends Connection {
@@ -37,6 +38,9 @@ public interface OwningConnection extends Connection {
 
   /** Whether the connection reports a database product name other than SQLite. */
   boolean passesForAnother();
+
+  /** Returns the subclasses of {@code PGobject} that the application has chosen, by type name. */
+  Map<String, Class<?>> dataTypes();
 
   /** Returns a result of rows that are in memory. */
   ResultSet resultOf(List<Column> columns, List<Object[]> rows);

@@ -64,7 +64,7 @@ public final class PostgresResultSet extends LockstepResultSet {
     Kind kind = type(column).kind();
     return kind == Kind.ARRAY
         ? arrayText(cell)
-        : fieldSize.fit(PostgresText.of(cell, kind, sessionZone), cell.type());
+        : fieldSize.fit(PostgresText.of(cell, type(column), sessionZone), cell.type());
   }
 
   private String arrayText(Cell cell) throws SQLException {
@@ -177,17 +177,16 @@ public final class PostgresResultSet extends LockstepResultSet {
               ? cell.value()
               : getBigDecimal(column);
       case REAL ->
-          isNumber && Float.isFinite((float) getDouble(column))
+          isNumber
+                  && (Float.isFinite((float) getDouble(column))
+                      || Double.isInfinite(getDouble(column)))
               ? (Object) getFloat(column)
               : cell.value();
       case DATE -> givesObject(cell) ? getDate(column) : cell.value();
       case TIME -> givesObject(cell) ? getTime(column) : cell.value();
       case TIMESTAMP, TIMESTAMPTZ -> givesObject(cell) ? getTimestamp(column) : cell.value();
       case UUID -> stored == Values.TEXT ? Conversions.uuidOrText(cell.text()) : cell.value();
-      case INTERVAL, OTHER ->
-          hasPgObjects()
-              ? pgObjects.create(type(column).name(), getString(column))
-              : getString(column);
+      case INTERVAL, OTHER -> hasPgObjects() ? pgObject(pgObjects, column) : getString(column);
       case ARRAY -> array(column);
       case BOOLEAN, SMALLINT, INTEGER, DOUBLE, CHAR, TEXT, BYTES, UNKNOWN ->
           super.getObject(column);
@@ -196,6 +195,12 @@ public final class PostgresResultSet extends LockstepResultSet {
 
   private boolean givesObject(Cell cell) {
     return !moments().asText() && moments().read(cell) != null;
+  }
+
+  private Object pgObject(PgObjects classes, int column) throws SQLException {
+    String name = type(column).name();
+    Class<?> subclass = ownStatement().lockstepConnection().dataTypes().get(name);
+    return classes.create(name, getString(column), subclass);
   }
 
   private boolean hasPgObjects() {
@@ -211,8 +216,7 @@ public final class PostgresResultSet extends LockstepResultSet {
     if (cell(column).isNull() && wanted != null) {
       return null;
     } else if (PgObjects.includes(wanted)) {
-      Object value =
-          PgObjects.in(wanted.getClassLoader()).create(type(column).name(), getString(column));
+      Object value = pgObject(PgObjects.in(wanted.getClassLoader()), column);
       if (!wanted.isInstance(value)) {
         throw DriverSqlState.INVALID_CAST.exception(
             "a value of type " + type(column).name() + " cannot be read as " + wanted.getName());

@@ -56,10 +56,4 @@ final class PostgresResultSetMetaData extends LockstepResultSetMetaData {
   public boolean isAutoIncrement(int column) throws SQLException {
     return postgresType(column).isSerial();
   }
-
-  /** Returns an empty string, as pgjdbc does. */
-  @Override
-  public String getSchemaName(int column) throws SQLException {
-    return getCatalogName(column);
-  }
 }

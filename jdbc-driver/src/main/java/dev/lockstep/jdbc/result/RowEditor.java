@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.result;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.StandardTypes;
+import dev.lockstep.jdbc.metadata.TableName;
 import dev.lockstep.jdbc.text.SqlText;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
@@ -87,6 +88,13 @@ public final class RowEditor {
     return refusal;
   }
 
+  /** Returns the table for a statement. Without its schema, the search path might find another. */
+  private String target() {
+    TableName name = TableName.ofStored(table);
+    boolean needsSchema = !name.isInPublic() || connection.transactions().hasRealSchemas();
+    return needsSchema && isStandardMode() ? name.quoted() : SqlText.quotedName(table);
+  }
+
   private String findOrigins() throws SQLException {
     SelectedTable selected = SelectedTable.of(sql);
     if (selected.refusal() != null) {
@@ -96,7 +104,7 @@ public final class RowEditor {
     boolean hasRowid = false;
     boolean hasKey = false;
     try (PreparedStatement statement = connection.prepareStatement(TABLE)) {
-      statement.setString(1, selected.name());
+      statement.setString(1, selected.stored(columns));
       try (ResultSet rows = statement.executeQuery()) {
         while (rows.next()) {
           if (!rows.getString(2).equals("table")) {
@@ -181,7 +189,7 @@ public final class RowEditor {
 
   /** Updates a row and returns its new values. */
   RowBatch update(RowReader row, RowEdits edits) throws SQLException {
-    Change change = new Change("UPDATE " + SqlText.quotedName(table) + " SET ");
+    Change change = new Change("UPDATE " + target() + " SET ");
     StringJoiner assignments = new StringJoiner(", ");
     for (int i = 0; i < origins.length; i++) {
       if (edits.isSet(i)) {
@@ -200,7 +208,7 @@ public final class RowEditor {
   }
 
   void delete(RowReader row) throws SQLException {
-    Change change = new Change("DELETE FROM " + SqlText.quotedName(table));
+    Change change = new Change("DELETE FROM " + target());
     addCondition(change, row, false);
     try (PreparedStatement statement = prepare(change)) {
       if (statement.executeUpdate() == 0) {
@@ -211,7 +219,7 @@ public final class RowEditor {
 
   /** Inserts a row; columns that were not set get their defaults. */
   void insert(RowEdits edits) throws SQLException {
-    Change change = new Change("INSERT INTO " + SqlText.quotedName(table));
+    Change change = new Change("INSERT INTO " + target());
     StringJoiner names = new StringJoiner(", ", " (", ")");
     StringJoiner values = new StringJoiner(", ", " VALUES (", ")");
     for (int i = 0; i < origins.length; i++) {
@@ -237,7 +245,7 @@ public final class RowEditor {
    * @return the values, or null if the row no longer exists
    */
   RowBatch read(RowReader row) throws SQLException {
-    Change change = new Change("SELECT " + selectList() + " FROM " + SqlText.quotedName(table));
+    Change change = new Change("SELECT " + selectList() + " FROM " + target());
     addCondition(change, row, true);
     return rowOf(change, row);
   }

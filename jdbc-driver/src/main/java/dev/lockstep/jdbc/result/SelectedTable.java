@@ -1,7 +1,9 @@
 package dev.lockstep.jdbc.result;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
+import dev.lockstep.jdbc.metadata.TableName;
 import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.protocol.Column;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +13,12 @@ import java.util.Set;
  * The single table that a query selects from, found by parsing its SQL. Parsing is needed because
  * SQLite does not report the original name of an aliased column.
  *
+ * @param schema the schema in front of the name, or null
  * @param name the table's name, or null
  * @param aliases the case-folded labels of result columns that are not plain column references
  * @param refusal why the result's rows do not map to table rows; null if they do
  */
-record SelectedTable(String name, Set<String> aliases, String refusal) {
+record SelectedTable(String schema, String name, Set<String> aliases, String refusal) {
   private static final Set<String> JOINS =
       Set.of(",", "JOIN", "NATURAL", "LEFT", "RIGHT", "FULL", "INNER", "CROSS");
   private static final Set<String> AGGREGATES =
@@ -53,10 +56,9 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
       return refused("its query has an aggregate function");
     }
     int name = from + 1;
+    String schema = null;
     if (isName(tokens, name) && name + 1 < tokens.size() && tokens.get(name + 1).is(".")) {
-      if (!tokens.get(name).text().equalsIgnoreCase(OwningConnection.SCHEMA)) {
-        return refused("its query does not select from a table of the database");
-      }
+      schema = tokens.get(name).text();
       name += 2;
     }
     if (!isName(tokens, name) || name + 1 < tokens.size() && tokens.get(name + 1).is("(")) {
@@ -64,8 +66,23 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     }
     String refusal = refusal(tokens, name + 1);
     return refusal == null
-        ? new SelectedTable(tokens.get(name).text(), aliases(list), null)
+        ? new SelectedTable(schema, tokens.get(name).text(), aliases(list), null)
         : refused(refusal);
+  }
+
+  /** Returns the table's stored name. The result's columns show what the search path has found. */
+  String stored(List<Column> columns) {
+    if (schema != null) {
+      boolean isPublic =
+          Set.of(OwningConnection.SCHEMA, TableName.PUBLIC).contains(SqlText.folded(schema));
+      return isPublic ? name : new TableName(schema, name).stored();
+    }
+    return columns.stream()
+        .filter(column -> !aliases.contains(SqlText.folded(column.label())))
+        .map(Column::table)
+        .filter(table -> TableName.ofStored(table).name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElse(name);
   }
 
   /**
@@ -101,7 +118,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
   }
 
   private static SelectedTable refused(String why) {
-    return new SelectedTable(null, Set.of(), why);
+    return new SelectedTable(null, null, Set.of(), why);
   }
 
   private static boolean isName(List<DriverSqlToken> tokens, int index) {

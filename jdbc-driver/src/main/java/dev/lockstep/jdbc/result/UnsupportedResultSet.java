@@ -42,16 +42,6 @@ public abstract class UnsupportedResultSet implements ResultSet {
   }
 
   @Override
-  public SQLXML getSQLXML(int column) throws SQLException {
-    throw unsupported("getSQLXML");
-  }
-
-  @Override
-  public SQLXML getSQLXML(String label) throws SQLException {
-    throw unsupported("getSQLXML");
-  }
-
-  @Override
   public void updateRef(int column, Ref value) throws SQLException {
     throw unsupported("updateRef");
   }

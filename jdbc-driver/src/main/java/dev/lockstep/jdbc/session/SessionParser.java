@@ -67,7 +67,9 @@ final class SessionParser {
     if (hasScope && !isLocal) {
       accept("SESSION");
     }
-    if (accept("TIME", "ZONE")) {
+    if (!peek(1).is("=") && !peek(1).is("TO") && !peek(1).is(".") && accept("SCHEMA")) {
+      return assignment(SessionSettings.SEARCH_PATH, isLocal);
+    } else if (accept("TIME", "ZONE")) {
       if (accept("INTERVAL")) {
         return interval(isLocal);
       }
@@ -76,7 +78,8 @@ final class SessionParser {
           : assignment(SessionSettings.TIME_ZONE, isLocal);
     }
     String name = name();
-    return name != null && (accept("=") || accept("TO")) ? assignment(name, isLocal) : null;
+    boolean assigns = accept("=") || accept("TO") || SessionStatement.ROLE.equals(name);
+    return name != null && assigns ? assignment(name, isLocal) : null;
   }
 
   private Assignment interval(boolean isLocal) {

@@ -11,6 +11,7 @@ import dev.lockstep.jdbc.session.SessionStatement.Assignment;
 import dev.lockstep.jdbc.session.SessionStatement.Call;
 import dev.lockstep.jdbc.session.SessionStatement.Function;
 import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.jdbc.text.StatementTexts;
 import dev.lockstep.jdbc.text.TransactionControl;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
@@ -85,11 +86,16 @@ final class SessionRunner {
       } else if (!isBatch
           && pieces.size() > 1
           && transactions.isPostgresql()
-          && SessionScript.controlsTransactions(pieces, transactions.isTransactional())) {
+          && SessionScript.controlsTransactions(pieces, mayBeOneTransaction(call))) {
         return executeScript(request, pieces);
       }
     }
     return null;
+  }
+
+  /** A node takes BEGIN and COMMIT around a text, but not around the calls of a split one. */
+  private boolean mayBeOneTransaction(StatementCall call) {
+    return !transactions.isTransactional() && !StatementTexts.needsSplit(call);
   }
 
   /** Without an effect, a script stays one request, and the node skips the statement. */
@@ -98,10 +104,12 @@ final class SessionRunner {
       boolean isNoTimeout = set.name().endsWith("_timeout") && Timeouts.millis(set.value()) == 0;
       return session.changed().get(set.name()) != null
           || SettingScopes.isCustom(set.name())
+          || (set.name().equals(SessionStatement.ROLE) && set.value() != null)
           || (isOwn(set.name()) && !isNoTimeout);
     } else if (statement instanceof SessionStatement.Calls select) {
       // Every dump of PostgreSQL begins with such a call.
-      return select.calls().size() > 1
+      return transactions.hasRealSchemas()
+          || select.calls().size() > 1
           || !select.calls().get(0).arguments().equals(List.of("'search_path'", "''", "false"));
     }
     return statement != null;
@@ -110,7 +118,8 @@ final class SessionRunner {
   /** Whether the driver gives the setting its effect. A node judges the others. */
   private boolean isOwn(String name) {
     return SettingScopes.isCustom(name)
-        || (transactions.isPostgresql() && OF_THE_DIALECT.contains(name));
+        || (transactions.isPostgresql() && OF_THE_DIALECT.contains(name))
+        || (transactions.hasRealSchemas() && name.equals(SessionSettings.SEARCH_PATH));
   }
 
   /**
@@ -165,7 +174,7 @@ final class SessionRunner {
 
   private static List<StatementCall> shareOut(ExecutionRequest request, List<String> parts)
       throws SQLException {
-    List<StatementCall> calls = SessionScript.shareOut(request.calls().get(0), parts);
+    List<StatementCall> calls = StatementTexts.shareOut(request.calls().get(0), parts);
     if (calls == null) {
       throw DriverSqlState.PARAMETER_MISSING.exception(
           "each parameter of a text that changes the session needs its own ? and value");
@@ -211,6 +220,10 @@ final class SessionRunner {
         set.isEscaped()
             ? (String) query(request, new StatementCall("SELECT " + set.value()))[0]
             : set.value();
+    if (set.name().equals(SessionStatement.ROLE)) {
+      // A node refuses any role, and its error says why.
+      return isOwnRole(request, value) ? Execution.ofNothing(request) : transactions.send(request);
+    }
     boolean isReset = value == null && session.changed().get(set.name()) != null;
     Execution execution =
         isOwn(set.name()) || isReset ? Execution.ofNothing(request) : transactions.send(request);
@@ -222,6 +235,12 @@ final class SessionRunner {
               DriverSqlState.NO_TRANSACTION.code()));
     }
     return execution;
+  }
+
+  private boolean isOwnRole(ExecutionRequest request, String role) throws SQLException {
+    return role == null
+        || role.equals("none")
+        || role.equals(query(request, new StatementCall("SELECT session_user"))[0]);
   }
 
   /** Keeps a value, and returns it as SHOW gives it. */
@@ -337,8 +356,15 @@ final class SessionRunner {
     // A transaction that begins under a lock of the session is certified anyway.
     boolean certifies =
         endsWithTransaction ? transactions.isTransactional() : client.isInTransaction();
-    if (!locks.lock(key, endsWithTransaction, waitMillis, withSettings(request).timeoutMillis())) {
-      return false;
+    int timeoutMillis = withSettings(request).timeoutMillis();
+    try {
+      if (!locks.lock(key, endsWithTransaction, waitMillis, timeoutMillis)) {
+        return false;
+      }
+    } catch (SQLException e) {
+      // A deadlock has ended the transaction, and the others wait for its locks.
+      session.followConflict();
+      throw e;
     }
     try {
       if (certifies) {

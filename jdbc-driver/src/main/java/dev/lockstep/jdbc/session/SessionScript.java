@@ -1,11 +1,8 @@
 package dev.lockstep.jdbc.session;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
-import dev.lockstep.jdbc.text.SqlText;
 import dev.lockstep.jdbc.text.TransactionControl;
-import dev.lockstep.protocol.StatementCall;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Cuts a text around its {@link SessionStatement}s, and around BEGIN, COMMIT and ROLLBACK. */
@@ -65,35 +62,13 @@ final class SessionScript {
   }
 
   /** Whether the pieces begin or end a transaction, other than one around all of them. */
-  static boolean controlsTransactions(List<Piece> pieces, boolean isTransactional) {
+  static boolean controlsTransactions(List<Piece> pieces, boolean mayBeOneTransaction) {
     long controls = pieces.stream().filter(piece -> piece.control() != null).count();
     boolean isOneTransaction =
-        !isTransactional
+        mayBeOneTransaction
             && controls == 2
             && pieces.get(0).control() == TransactionControl.BEGIN
             && pieces.get(pieces.size() - 1).control() == TransactionControl.COMMIT;
     return controls > 0 && !isOneTransaction;
-  }
-
-  /**
-   * Gives each part of a call its own parameters. Returns null if the parts' numbers of parameters
-   * do not add up, as when two parts share one.
-   */
-  static List<StatementCall> shareOut(StatementCall call, List<String> parts) {
-    Object[] values = call.parameterRows().get(0);
-    List<StatementCall> calls = new ArrayList<>();
-    int start = 0;
-    for (String part : parts) {
-      int end = start + SqlText.countParameters(part);
-      if (end > values.length) {
-        return null;
-      }
-      List<Object[]> rows = List.<Object[]>of(Arrays.copyOfRange(values, start, end));
-      calls.add(
-          new StatementCall(
-              part, rows, call.types().isEmpty() ? List.of() : call.types().subList(start, end)));
-      start = end;
-    }
-    return start == values.length ? calls : null;
   }
 }

@@ -7,8 +7,10 @@ import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.config.ConnectionSettings;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ReadTarget;
+import dev.lockstep.jdbc.text.StatementTexts;
 import dev.lockstep.jdbc.text.TransactionControl;
 import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.SqlModes;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -53,6 +55,7 @@ public final class SessionTransactions {
     this.onEnd = onEnd;
     this.session =
         new ConnectionSession(client, settings.isPostgresql() ? ZoneId.systemDefault() : null);
+    client.describeWith(session::changed);
     this.sessionRunner = new SessionRunner(this, client, session);
     this.explicit = new ExplicitTransaction(client, session);
     this.failed = new FailedStatement(client, session, settings);
@@ -70,6 +73,13 @@ public final class SessionTransactions {
     client.setForeignKeys(true);
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
+  }
+
+  /** Whether the connection has asked for real schemas, and its node knows them. */
+  public boolean hasRealSchemas() {
+    return settings.get(ConnectionProperty.REAL_SCHEMAS)
+        && client.welcome().standardMode()
+        && client.welcome().version() >= SessionSettings.SCHEMAS_VERSION;
   }
 
   public ConnectionSession session() {
@@ -153,7 +163,8 @@ public final class SessionTransactions {
 
   /** Sends a request to the cluster, with the session's settings. */
   Execution send(ExecutionRequest plain) throws SQLException {
-    ExecutionRequest request = isolation.appliedTo(sessionRunner.withSettings(plain));
+    ExecutionRequest split = plain.with(StatementTexts.split(plain.calls()));
+    ExecutionRequest request = isolation.appliedTo(sessionRunner.withSettings(split));
     boolean follower = readOnly && readsFollowers;
     client.setIsolation(isolation.wanted());
     try {

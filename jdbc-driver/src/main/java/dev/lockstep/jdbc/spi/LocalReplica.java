@@ -73,9 +73,26 @@ public interface LocalReplica extends AutoCloseable {
    *     date
    * @param standardMode whether the driver has converted the parameters for the standard SQL mode
    * @param postgresql whether the connection has {@code dialect=postgresql}
+   * @param searchPath the session's setting {@code search_path}, or null if it is unknown
+   * @param user the name that the connection has logged in with
+   * @param literalFloats the connection property of that name
+   * @param longQuotients the connection property of that name
    */
   record Requirements(
-      long logIndexMin, long ageNanosMax, boolean standardMode, boolean postgresql) {}
+      long logIndexMin,
+      long ageNanosMax,
+      boolean standardMode,
+      boolean postgresql,
+      String searchPath,
+      String user,
+      boolean literalFloats,
+      boolean longQuotients) {
+    /** Creates the conditions of a driver that knows no search path. */
+    public Requirements(
+        long logIndexMin, long ageNanosMax, boolean standardMode, boolean postgresql) {
+      this(logIndexMin, ageNanosMax, standardMode, postgresql, null, "", false, false);
+    }
+  }
 
   /**
    * A result column. {@code table} and {@code declaredType} are empty strings if they do not apply,

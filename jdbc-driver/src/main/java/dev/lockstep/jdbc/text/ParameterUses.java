@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.text;
 
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
+import dev.lockstep.jdbc.metadata.TableName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ public final class ParameterUses {
   public boolean isCompared(int parameter, String table, String column) {
     return parameter <= columns.size()
         && SqlText.folded(column).equals(columns.get(parameter - 1))
-        && names.contains(SqlText.folded(table));
+        && names.contains(SqlText.folded(TableName.ofStored(table).name()));
   }
 
   /** Returns whether the parameter at a one-based index is an operand of {@code + - * / %}. */

@@ -18,8 +18,8 @@ public enum TransactionControl {
   }
 
   /**
-   * Returns whether the SQL starts with BEGIN, COMMIT, END or ROLLBACK. This cheap check avoids
-   * tokenizing every statement.
+   * Returns whether the SQL starts with ABORT, BEGIN, COMMIT, END or ROLLBACK. This cheap check
+   * avoids tokenizing every statement.
    */
   private static boolean mayBe(String sql) {
     int start = 0;
@@ -27,6 +27,7 @@ public enum TransactionControl {
       next = DriverSqlToken.afterBlank(sql, start);
       if (next == start) {
         return switch (sql.charAt(start)) {
+          case 'A', 'a' -> begins(sql, start, "ABORT");
           case 'B', 'b' -> begins(sql, start, "BEGIN");
           case 'C', 'c' -> begins(sql, start, "COMMIT");
           case 'E', 'e' -> begins(sql, start, "END");
@@ -54,16 +55,18 @@ public enum TransactionControl {
     if (verb.is("COMMIT") || verb.is("END")) {
       return isEnd(tokens, 1) ? COMMIT : null;
     }
-    return verb.is("ROLLBACK") && isEnd(tokens, 1) ? ROLLBACK : null;
+    return is(tokens, 0, "ROLLBACK", "ABORT") && isEnd(tokens, 1) ? ROLLBACK : null;
   }
 
   /**
-   * Returns whether the statement ends at token {@code start}, ignoring an optional {@code
-   * TRANSACTION [name]} and trailing semicolons.
+   * Returns whether the statement ends at token {@code start}, ignoring an optional {@code WORK} or
+   * {@code TRANSACTION [name]}, and trailing semicolons.
    */
   private static boolean isEnd(List<DriverSqlToken> tokens, int start) {
     int end = start;
-    if (is(tokens, end, "TRANSACTION")) {
+    if (is(tokens, end, "WORK")) {
+      end++;
+    } else if (is(tokens, end, "TRANSACTION")) {
       end++;
       if (end < tokens.size() && tokens.get(end).isName() && !is(tokens, end, "TO")) {
         end++;

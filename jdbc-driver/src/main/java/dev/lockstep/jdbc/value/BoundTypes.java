@@ -49,6 +49,8 @@ public final class BoundTypes {
           entry(long[].class, BoundType.BIGINT_ARRAY),
           entry(Long[].class, BoundType.BIGINT_ARRAY),
           entry(BigDecimal[].class, BoundType.NUMERIC_ARRAY),
+          entry(float[].class, BoundType.DOUBLE_ARRAY),
+          entry(Float[].class, BoundType.DOUBLE_ARRAY),
           entry(double[].class, BoundType.DOUBLE_ARRAY),
           entry(Double[].class, BoundType.DOUBLE_ARRAY),
           entry(String[].class, BoundType.TEXT_ARRAY),
@@ -65,10 +67,12 @@ public final class BoundTypes {
           entry("int4", BoundType.INTEGER_ARRAY),
           entry("int8", BoundType.BIGINT_ARRAY),
           entry("numeric", BoundType.NUMERIC_ARRAY),
+          entry("float4", BoundType.DOUBLE_ARRAY),
           entry("float8", BoundType.DOUBLE_ARRAY),
           entry("text", BoundType.TEXT_ARRAY),
           entry("varchar", BoundType.TEXT_ARRAY),
           entry("bytea", BoundType.BYTEA_ARRAY),
+          entry("json", BoundType.JSON_ARRAY),
           entry("jsonb", BoundType.JSONB_ARRAY),
           entry("uuid", BoundType.UUID_ARRAY),
           entry("date", BoundType.DATE_ARRAY),
@@ -88,6 +92,8 @@ public final class BoundTypes {
   public static BoundType of(Class<?> type, Object sent) {
     if (sent instanceof BoundInstant instant) {
       return instant.losesTime() ? BoundType.NONE : BoundType.TIMESTAMPTZ;
+    } else if (type == String.class && sent instanceof String text && beginsLikeTimestamp(text)) {
+      return BoundType.UNKNOWN;
     }
     boolean isUnknownMoment =
         sent == null && (type == LocalTime.class || type == LocalDateTime.class);
@@ -96,8 +102,23 @@ public final class BoundTypes {
         : BY_CLASS.getOrDefault(type, BoundType.NONE);
   }
 
-  public static BoundType of(Array array) throws SQLException {
-    String element = String.valueOf(array.getBaseTypeName()).toLowerCase(Locale.ROOT);
-    return ARRAYS_BY_ELEMENT.getOrDefault(element, BoundType.NONE);
+  /** Returns the type that an SQL array or a {@code PGobject} names, and null for other values. */
+  public static BoundType namedBy(Object value) throws SQLException {
+    if (value instanceof Array array) {
+      String element = String.valueOf(array.getBaseTypeName()).toLowerCase(Locale.ROOT);
+      return ARRAYS_BY_ELEMENT.getOrDefault(element, BoundType.OTHER_ARRAY);
+    } else if (value == null || !PgObjects.includes(value.getClass())) {
+      return null;
+    }
+    return switch (String.valueOf(PgObjects.typeOf(value)).toLowerCase(Locale.ROOT)) {
+      case "json" -> BoundType.JSON;
+      case "jsonb" -> BoundType.JSONB;
+      default -> BoundType.NONE;
+    };
+  }
+
+  /** Other strings get no type, because a call without any type costs a node less. */
+  private static boolean beginsLikeTimestamp(String text) {
+    return text.length() > "2026-01-31".length() && text.charAt(4) == '-' && text.charAt(7) == '-';
   }
 }

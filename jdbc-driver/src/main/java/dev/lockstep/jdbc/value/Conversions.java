@@ -31,6 +31,7 @@ import java.util.Calendar;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Converts column values to the Java types that the application asks for. NULL becomes null, zero
@@ -48,6 +49,9 @@ public final class Conversions {
 
   /** The maximum number of decimal places to which a value is padded with trailing zeros. */
   private static final int SCALE_MAX = 10_000;
+
+  private static final Pattern LONG_DECIMAL =
+      Pattern.compile("-?(?=.{16})\\d{1,1000}+(\\.\\d{1,1000}+)?");
 
   /** Converts a cell to one Java class. */
   interface Conversion {
@@ -345,7 +349,9 @@ public final class Conversions {
       case Types.BIGINT -> stored == Values.INTEGER ? (Object) cell.integer() : asStored(cell);
       case Types.DOUBLE -> number ? (Object) toDouble(cell) : asStored(cell);
       case Types.DECIMAL, Types.NUMERIC ->
-          number && Double.isFinite(toDouble(cell)) ? toBigDecimal(cell) : asStored(cell);
+          (number && Double.isFinite(toDouble(cell))) || isLongDecimal(cell)
+              ? toBigDecimal(cell)
+              : asStored(cell);
       case Types.DATE -> moments.read(cell) == null ? asStored(cell) : toDate(cell, moments);
       case Types.TIME -> moments.read(cell) == null ? asStored(cell) : toTime(cell, moments);
       case Types.TIMESTAMP ->
@@ -356,6 +362,14 @@ public final class Conversions {
       }
       default -> asStored(cell);
     };
+  }
+
+  /** Whether a cell holds a decimal that is too long for SQLite's numbers, as its digits. */
+  static boolean isLongDecimal(Cell cell) {
+    int type = cell.type().jdbcType();
+    return (type == Types.DECIMAL || type == Types.NUMERIC)
+        && cell.storageClass() == Values.TEXT
+        && LONG_DECIMAL.matcher(cell.text()).matches();
   }
 
   /**

@@ -43,23 +43,42 @@ public record PgObjects(
 
   static String textOf(Object value) throws SQLException {
     try {
-      Class<?> type = value.getClass();
-      while (!type.getName().equals(OBJECT)) {
-        type = type.getSuperclass();
-      }
-      return (String) type.getMethod("getValue").invoke(value);
+      return read(value, "getValue");
     } catch (ReflectiveOperationException e) {
       throw DriverSqlState.INVALID_CAST.exception("the PGobject cannot be read", e);
     }
   }
 
-  public Object create(String type, String text) throws SQLException {
+  /** Returns null if no type is set, in which case pgjdbc's getter may fail an assertion. */
+  static String typeOf(Object value) {
     try {
-      Object value = (type.equals("interval") ? interval : object).newInstance();
+      return read(value, "getType");
+    } catch (ReflectiveOperationException noType) {
+      return null;
+    }
+  }
+
+  private static String read(Object value, String getter) throws ReflectiveOperationException {
+    Class<?> type = value.getClass();
+    while (!type.getName().equals(OBJECT)) {
+      type = type.getSuperclass();
+    }
+    return (String) type.getMethod(getter).invoke(value);
+  }
+
+  /**
+   * Returns a value of a type as an object.
+   *
+   * @param subclass the class that the application has chosen for the type, or null
+   */
+  public Object create(String type, String text, Class<?> subclass) throws SQLException {
+    try {
+      Constructor<?> usual = type.equals("interval") ? interval : object;
+      Object value = (subclass == null ? usual : subclass.getConstructor()).newInstance();
       setType.invoke(value, type);
       setValue.invoke(value, text);
       return value;
-    } catch (ReflectiveOperationException e) {
+    } catch (ReflectiveOperationException | IllegalArgumentException e) {
       throw DriverSqlState.INVALID_CAST.exception("the value cannot be read as a PGobject", e);
     }
   }

@@ -12,6 +12,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /** Writes values as PostgreSQL does. */
 public final class PostgresText {
@@ -20,6 +21,9 @@ public final class PostgresText {
 
   private static final int REAL_EXPONENT_MAX = 6;
   private static final int DOUBLE_EXPONENT_MAX = 15;
+
+  /** An instant in a stored range. */
+  private static final Pattern BOUND = Pattern.compile("\"([-:. 0-9]++)\\+00\"");
 
   private PostgresText() {}
 
@@ -33,22 +37,46 @@ public final class PostgresText {
     return switch (cell.storageClass()) {
       case Values.NULL -> null;
       case Values.INTEGER, Values.REAL -> ofNumber(cell, kind);
-      case Values.TEXT -> ofText(cell.text(), kind, zone);
+      case Values.TEXT ->
+          Conversions.isLongDecimal(cell)
+              ? decimal(cell).toPlainString()
+              : ofText(cell.text(), kind, zone);
       default -> "\\x" + HexFormat.of().formatHex(cell.blob());
     };
+  }
+
+  /** Like {@link #of(Cell, Kind, ZoneId)}, and shows the bounds of a TSTZRANGE in the zone too. */
+  public static String of(Cell cell, PostgresType type, ZoneId zone) throws SQLException {
+    String text = of(cell, type.kind(), zone);
+    return text != null && isRangeOfInstants(type) ? ofRange(text, zone) : text;
+  }
+
+  private static boolean isRangeOfInstants(PostgresType type) {
+    return type.kind() == Kind.OTHER && type.name().equals("tstzrange");
+  }
+
+  private static String ofRange(String stored, ZoneId zone) {
+    return BOUND
+        .matcher(stored)
+        .replaceAll(bound -> '"' + ofText(bound.group(1), Kind.TIMESTAMPTZ, zone) + '"');
   }
 
   /** Returns the literal of an array, with instants in the session's zone, or null for NULL. */
   public static String ofArray(Cell cell, ZoneId zone, MomentFormat moments) throws SQLException {
     String stored = Conversions.toText(cell);
+    String element = cell.type().elementName();
+    boolean hasRanges = cell.type().isObject() && element.equalsIgnoreCase("tstzrange");
     if (stored == null
-        || PostgresType.of(StandardTypes.of(cell.type().elementName())).kind()
-            != Kind.TIMESTAMPTZ) {
+        || (!hasRanges && PostgresType.of(StandardTypes.of(element)).kind() != Kind.TIMESTAMPTZ)) {
       return stored;
     }
     Object[] instants =
         ArrayLiteral.parse(stored).stream()
-            .map(each -> each == null ? null : ofText(each, Kind.TIMESTAMPTZ, zone))
+            .map(
+                each ->
+                    each == null
+                        ? null
+                        : hasRanges ? ofRange(each, zone) : ofText(each, Kind.TIMESTAMPTZ, zone))
             .toArray();
     return ArrayLiteral.format(instants, moments);
   }

@@ -29,17 +29,22 @@ public final class TypedBatch {
   private record Run(int begin, BoundType[] types, boolean[] hasValue) {
     boolean admits(Object[] row, BoundType[] given) {
       for (int i = 0; i < row.length; i++) {
-        if (row[i] != null && hasValue[i] && given[i] != types[i]) {
+        if (row[i] != null && hasValue[i] && plain(given[i]) != plain(types[i])) {
           return false;
         }
       }
       return true;
     }
 
+    /** UNKNOWN suits all values without a type, so strings never split a batch. */
+    private static BoundType plain(BoundType type) {
+      return type == BoundType.UNKNOWN ? BoundType.NONE : type;
+    }
+
     void add(Object[] row, BoundType[] given) {
       for (int i = 0; i < row.length; i++) {
         if (row[i] != null) {
-          types[i] = given[i];
+          types[i] = hasValue[i] && types[i] == BoundType.UNKNOWN ? types[i] : given[i];
           hasValue[i] = true;
         }
       }

@@ -119,7 +119,8 @@ final class ConnectionUrlTest {
     assertThat(refusal).isInstanceOf(SQLException.class);
     StringWriter logged = new StringWriter();
     refusal.printStackTrace(new PrintWriter(logged));
-    // Also in other letters, as properties are compared.
+    // Ignore case, because a message might show the text in the case in which properties are
+    // compared.
     assertThat(logged.toString()).doesNotContainIgnoringCase("My-Secret");
   }
 

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.protocol.Isolation;
@@ -27,6 +28,16 @@ final class PgjdbcPropertiesTest {
     assertThat(implied.get(ConnectionProperty.ISOLATION)).contains(Isolation.READ_COMMITTED);
     assertThat(explicit.get(ConnectionProperty.REQUIRE_ROLLBACK)).isFalse();
     assertThat(explicit.get(ConnectionProperty.ISOLATION)).contains(Isolation.SERIALIZABLE);
+  }
+
+  @Test
+  void whatDbeaverSendsForTlsAndForReadingIsTaken() throws SQLException {
+    String tls = "ssl=true&sslrootcert=ca.crt&sslpasswordcallback=a.Handler";
+    ConnectionSettings settings = with(tls + "&readOnly=true&readOnlyMode=always");
+
+    assertThat(settings.text(ConnectionProperty.SSL_MODE)).isEqualTo("verify-full");
+    assertThat(settings.get(ConnectionProperty.READ_ONLY)).isTrue();
+    assertThatThrownBy(() -> with(tls + "&sslkey=client.key")).hasMessageContaining("sslkey");
   }
 
   @Test

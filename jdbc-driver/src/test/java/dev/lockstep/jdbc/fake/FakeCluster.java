@@ -113,24 +113,22 @@ public final class FakeCluster implements AutoCloseable {
     rules.add(new Rule(type, reaction));
   }
 
-  /**
-   * Every request is shown, in its order, and gets the reaction that comes of it; null for none.
-   */
+  /** Passes each request, in order, to a function that returns the reaction, or null for none. */
   public synchronized void intercept(Function<ClientMessage, Reaction> function) {
     interceptor = function;
   }
 
-  /** The nodes speak no newer version of the protocol. */
+  /** Sets the newest protocol version that the nodes speak. */
   public synchronized void speak(int newestVersion) {
     version = newestVersion;
   }
 
-  /** A node answers all greetings like this from now on. */
+  /** From now on, the node with this index gives this answer to each greeting. */
   public synchronized void greetWith(int index, ServerMessage answer) {
     greetings.put(nodes.get(index), answer);
   }
 
-  /** What a query returns: columns {@code id} and {@code name}. */
+  /** Sets the rows that a query returns. The columns are {@code id} and {@code name}. */
   public synchronized void lay(String query, List<Object[]> rows) {
     results.put(query, rows);
   }
@@ -348,7 +346,7 @@ public final class FakeCluster implements AutoCloseable {
     return step;
   }
 
-  /** What was shown, recognised by the rows and keys in it. */
+  /** Returns a step's receipt, with a digest of the rows and keys that the client was shown. */
   private static Receipt receipt(long clock, Executed shown) {
     RowsDigest digest = new RowsDigest();
     long counts = shown == null ? -1 : 0;
@@ -369,9 +367,9 @@ public final class FakeCluster implements AutoCloseable {
       return notLeader();
     }
     FakeTransaction open =
-        new FakeTransaction(resume.transaction(), resume.clockMillis(), rowid, resume.options());
+        new FakeTransaction(resume.transaction(), resume.clock(), rowid, resume.options());
     transactions.put(owner(client), open);
-    if (resume.seed() != ~resume.clockMillis() || !replay(open, resume)) {
+    if (resume.seed() != ~resume.clock() || !replay(open, resume)) {
       transactions.remove(owner(client));
       return lost("what was read has changed");
     }
@@ -404,7 +402,7 @@ public final class FakeCluster implements AutoCloseable {
     return digest.seen();
   }
 
-  /** The rest of a result of which the client has the beginning. */
+  /** Returns the rest of a result whose first rows the client already has. */
   private ServerMessage skipped(Execute execute, Function<Executed, ServerMessage> answer) {
     String sql = execute.calls().get(0).sql();
     List<Object[]> rows = results.getOrDefault(sql, List.of());
@@ -455,7 +453,7 @@ public final class FakeCluster implements AutoCloseable {
     };
   }
 
-  /** The same of a write without a transaction. */
+  /** Like {@link #proposeAndCut}, for an autocommit write. */
   public Reaction proposeWriteAndCut() {
     return (client, requestId, normal) -> {
       synchronized (this) {

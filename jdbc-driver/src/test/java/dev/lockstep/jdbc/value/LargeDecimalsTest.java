@@ -67,7 +67,7 @@ final class LargeDecimalsTest {
     }
   }
 
-  /** Java takes a division of the whole number for each of them: a minute here. */
+  /** Stripping the zeros by one division each, as the JDK does, would take a minute. */
   @Test
   @Timeout(20)
   void hundredsOfThousandsOfZerosGoAtOnce() {

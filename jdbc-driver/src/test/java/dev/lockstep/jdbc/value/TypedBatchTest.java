@@ -29,6 +29,17 @@ final class TypedBatchTest {
   }
 
   @Test
+  void stringsDoNotEndACall() {
+    add("2026-01-31", BoundType.NONE);
+    add("2026-01-31 10:00", BoundType.UNKNOWN);
+    add("2026-02-01", BoundType.NONE);
+
+    assertThat(batch.calls("DELETE FROM t WHERE day = ?", batch.rows()))
+        .extracting(StatementCall::types)
+        .containsExactly(List.of(BoundType.UNKNOWN));
+  }
+
+  @Test
   void onlyAPlainInsertStaysOneCall() {
     add(1L, BoundType.INTEGER);
     add(2L, BoundType.BIGINT);

@@ -4,16 +4,18 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Connection;
+import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 
-/**
- * Flyway's connection to Lockstep. The only schema is {@code main}, alias {@code public}, and may
- * have one further name.
- */
+/** Flyway's connection to Lockstep. */
 final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> {
   /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;
+
+  private static final String CURRENT_SCHEMA = "SELECT current_schema()";
 
   private final MigrationSession session;
 
@@ -28,15 +30,85 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
     session.abandonBlock();
   }
 
+  /** Whether the connection has asked for real schemas, and can so change its search path. */
+  boolean hasRealSchemas() {
+    try {
+      return Boolean.parseBoolean(getJdbcConnection().getClientInfo("realSchemas"));
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to read the property realSchemas", e);
+    }
+  }
+
   @Override
   protected String getCurrentSchemaNameOrSearchPath() throws SQLException {
-    return Objects.requireNonNullElse(getJdbcConnection().getSchema(), LockstepSchema.MAIN);
+    return hasRealSchemas()
+        ? jdbcTemplate.queryForString("SHOW search_path")
+        : Objects.requireNonNullElse(getJdbcConnection().getSchema(), LockstepSchema.MAIN);
+  }
+
+  /** Returns null if no schema of the search path exists, and Flyway's settings name one. */
+  @Override
+  protected Schema<?, ?> doGetCurrentSchema() throws SQLException {
+    if (!hasRealSchemas()) {
+      return super.doGetCurrentSchema();
+    }
+    String current = getJdbcConnection().getSchema();
+    Configuration configuration = database.getConfiguration();
+    if (current == null
+        && configuration.getDefaultSchema() == null
+        && configuration.getSchemas().length == 0) {
+      throw new FlywayException(
+          "no schema of the search path exists; name it in Flyway's schemas, which creates it");
+    }
+    return current == null ? null : getSchema(current);
+  }
+
+  /** Puts the schema at the head of the search path, as Flyway does on PostgreSQL. */
+  @Override
+  public void changeCurrentSchemaTo(Schema schema) {
+    String first = database.quote(schema.getName());
+    try {
+      doChangeCurrentSchemaOrSearchPathTo(
+          originalSchemaNameOrSearchPath.isBlank()
+              ? first
+              : first + ", " + originalSchemaNameOrSearchPath);
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to change to the schema " + schema, e);
+    }
+  }
+
+  @Override
+  protected void doChangeCurrentSchemaOrSearchPathTo(String path) throws SQLException {
+    if (hasRealSchemas()) {
+      jdbcTemplate.queryForString("SELECT set_config('search_path', ?, false)", path);
+    }
   }
 
   @Override
   public LockstepSchema getSchema(String name) {
-    return new LockstepSchema(
-        jdbcTemplate, database, name.equalsIgnoreCase("public") ? LockstepSchema.MAIN : name);
+    String ofDefault = hasRealSchemas() ? LockstepSchema.PUBLIC : LockstepSchema.MAIN;
+    boolean isDefault =
+        name.equalsIgnoreCase(LockstepSchema.PUBLIC) || name.equals(LockstepSchema.MAIN);
+    LockstepSchema schema =
+        new LockstepSchema(jdbcTemplate, database, isDefault ? ofDefault : name);
+    if (!isDefault && !hasRealSchemas()) {
+      refuseIfOffThePath(schema);
+    }
+    return schema;
+  }
+
+  /** The path cannot change without real schemas, so migrations would run in another schema. */
+  private void refuseIfOffThePath(LockstepSchema schema) {
+    try {
+      if (schema.isFurther()
+          && !schema.getName().equalsIgnoreCase(jdbcTemplate.queryForString(CURRENT_SCHEMA))) {
+        throw new FlywayException(
+            "working in the schema %s needs dialect=postgresql15, or realSchemas=true"
+                .formatted(schema.getName()));
+      }
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to look up the schema " + schema, e);
+    }
   }
 
   /**

@@ -50,7 +50,12 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
    */
   @Override
   public String getRawCreateScript(Table table, boolean baseline) {
-    String index = quote(table.getSchema().getName()) + "." + quote(table.getName() + "_s_idx");
+    String index = table.getName() + "_s_idx";
+    // SQLite takes the schema from the index's name, and PostgreSQL from the table's.
+    String indexOnTable =
+        getMainConnection().hasRealSchemas()
+            ? quote(index) + " ON " + table
+            : quote(table.getSchema().getName(), index) + " ON " + quote(table.getName());
     return "CREATE TABLE IF NOT EXISTS "
         + table
         + " (\n"
@@ -67,9 +72,7 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
         + ");\n"
         + (baseline ? getBaselineStatement(table) + ";\n" : "")
         + "CREATE INDEX IF NOT EXISTS "
-        + index
-        + " ON "
-        + quote(table.getName())
+        + indexOnTable
         + " (\"success\");\n";
   }
 

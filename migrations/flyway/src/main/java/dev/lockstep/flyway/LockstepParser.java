@@ -21,8 +21,9 @@ import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
  *
  * <p>A transaction runs wholly with foreign keys or wholly without. So it cannot hold both a {@code
  * PRAGMA foreign_keys = OFF} and a cascade. If a script may need both, and Flyway's {@code mixed}
- * option is on, the script runs without a transaction, as on SQLite. So does a plain VACUUM. All
- * other scripts run in one.
+ * option is on, the script runs without a transaction, as on SQLite. So does a plain VACUUM, and
+ * with real schemas a CREATE INDEX CONCURRENTLY, which in a transaction would stop other writes.
+ * All other scripts run in one.
  */
 final class LockstepParser extends SQLiteParser {
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?!\\d)[\\w\\P{ASCII}]*\\$");
@@ -108,7 +109,16 @@ final class LockstepParser extends SQLiteParser {
   /** Decides in Flyway 9, which lacks this form of {@link #createStatement}. */
   @Override
   protected Boolean detectCanExecuteInTransaction(String statement, List<Token> keywords) {
-    return !statement.equals("VACUUM");
+    // Flyway asks again after each keyword, until it gets an answer.
+    return needsAutocommit(StatementKind.of(statement)) ? Boolean.FALSE : null;
+  }
+
+  private boolean needsAutocommit(StatementKind kind) {
+    // Without real schemas, scripts may rely on mixing such statements with others.
+    return kind == StatementKind.VACUUM
+        || (kind == StatementKind.MAINTENANCE
+            && parsingContext.getDatabase() instanceof LockstepFlywayDatabase database
+            && database.getMainConnection().hasRealSchemas());
   }
 
   @Override
@@ -139,8 +149,7 @@ final class LockstepParser extends SQLiteParser {
       default -> mayHaveCascaded |= foreignKeys && kind.mayCascade();
     }
     boolean transactional =
-        kind != StatementKind.VACUUM
-            && !(configuration.isMixed() && switchedOff && mayHaveCascaded);
+        !needsAutocommit(kind) && !(configuration.isMixed() && switchedOff && mayHaveCascaded);
     return new ParsedSqlStatement(position, line, column, sql, delimiter, transactional, batchable);
   }
 }

@@ -3,17 +3,32 @@ package dev.lockstep.flyway;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /**
- * The schema {@code main}, which can only be filled and emptied. In the standard mode, creating
- * another schema gives {@code main} a second name, provided that the database is empty.
+ * A schema as Flyway sees it. The default schema, {@code main} or {@code public}, can only be
+ * filled and emptied. On a connection without real schemas, creating another schema gives {@code
+ * main} a second name, provided that the database is empty.
  */
 final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable> {
   static final String MAIN = "main";
+  static final String PUBLIC = "public";
+
+  /** SQLite knows {@code billing.invoice} as {@code billing∷invoice}. */
+  private static final char SEPARATOR = '∷';
+
+  /** What precedes an object's name in that of the view which stores it. */
+  private static final Pattern MARKER = Pattern.compile("^lockstep_(type|routine|trigger_\\d+)_");
+
+  /** Lists the schemas besides the default one. Each is stored as a view. */
+  private static final String FURTHER_SCHEMAS =
+      "SELECT substr(name, 17) AS n FROM sqlite_schema WHERE type = 'view'"
+          + " AND name GLOB 'lockstep_schema_*' AND instr(sql, 'CREATE SCHEMA*/') > 0";
 
   /** The view that stores the second name. */
   private static final String NAME_VIEW = "lockstep_schema";
@@ -28,9 +43,18 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
    * tables.
    */
   private static final String TABLES =
-      "SELECT name FROM pragma_table_list WHERE schema = ? AND type IN ('table', 'virtual') AND "
+      "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type IN ('table', 'virtual')"
+          + " AND "
           + OF_THE_USER
           + " ORDER BY type DESC, name";
+
+  /** Lists what makes a schema not empty. */
+  private static final String OBJECTS =
+      "SELECT name FROM pragma_table_list WHERE schema = 'main' AND "
+          + OF_THE_USER
+          + " AND name NOT IN ('lockstep_schema', 'lockstep_collation_default')"
+          + " AND name NOT IN (SELECT 'lockstep_schema_' || n FROM (%s) AS further)"
+              .formatted(FURTHER_SCHEMAS);
 
   /**
    * Generates the DROP statements for the user's objects. The views that store triggers and
@@ -44,7 +68,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
           || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
       FROM pragma_table_list AS listed
       WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
-        AND name <> 'lockstep_schema'
+        AND name NOT IN ('lockstep_schema', 'lockstep_collation_default')
       ORDER BY CASE
           WHEN type IN ('table', 'shadow') THEN 4
         WHEN name GLOB 'lockstep_trigger_*' THEN -1
@@ -61,7 +85,36 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
 
   @Override
   protected boolean doExists() throws SQLException {
-    return name.equals(MAIN) || name.equalsIgnoreCase(secondName());
+    return isDefault() || isFurther() || name.equalsIgnoreCase(secondName());
+  }
+
+  private boolean isDefault() {
+    return name.equals(MAIN) || name.equals(PUBLIC);
+  }
+
+  /** Whether this is an existing schema besides the default one, and not just a name for that. */
+  boolean isFurther() throws SQLException {
+    return furtherSchemas().stream().anyMatch(name::equalsIgnoreCase);
+  }
+
+  private List<String> furtherSchemas() throws SQLException {
+    return jdbcTemplate.queryForStringList(FURTHER_SCHEMAS);
+  }
+
+  /** Returns what SQLite's names of this schema's objects begin with. */
+  String prefix() throws SQLException {
+    return isFurther() ? name + SEPARATOR : "";
+  }
+
+  /** Returns the names that a query of SQLite's names has for this schema, without the prefix. */
+  private List<String> ownNames(String query) throws SQLException {
+    String prefix = prefix();
+    return jdbcTemplate.queryForStringList(query).stream()
+        .map(stored -> MARKER.matcher(stored).replaceFirst(""))
+        .filter(
+            stored -> stored.substring(0, stored.indexOf(SEPARATOR) + 1).equalsIgnoreCase(prefix))
+        .map(stored -> stored.substring(prefix.length()))
+        .toList();
   }
 
   /** Returns the name that a migration has given to the schema, or null. */
@@ -73,7 +126,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
 
   @Override
   protected boolean doEmpty() throws SQLException {
-    return !doExists() || jdbcTemplate.queryForStringList(DROP_STATEMENTS).isEmpty();
+    return !doExists() || ownNames(OBJECTS).isEmpty();
   }
 
   @Override
@@ -87,15 +140,15 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   @Override
   protected void doDrop() throws SQLException {
     doClean();
-    if (!name.equals(MAIN)) {
+    if (!isDefault()) {
       jdbcTemplate.execute("DROP SCHEMA IF EXISTS " + database.quote(name));
     }
   }
 
   /**
-   * Drops all views and tables in one transaction, and with them indexes, triggers, routines, feeds
-   * and sequences. Foreign keys are off meanwhile, so that a drop neither checks nor changes the
-   * rows of other tables.
+   * Drops the schema's objects in one transaction. A database with one schema may be in SQLite's
+   * mode or on an older node, so there all views and tables are dropped one by one. Foreign keys
+   * are off meanwhile, so that a drop neither checks nor changes the rows of other tables.
    */
   @Override
   protected void doClean() throws SQLException {
@@ -103,6 +156,10 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
       return;
     }
     checkOwnership();
+    if (!furtherSchemas().isEmpty()) {
+      jdbcTemplate.execute("ALTER SCHEMA " + database.quote(name) + " DROP ALL OBJECTS");
+      return;
+    }
     boolean foreignKeys = jdbcTemplate.queryForBoolean("PRAGMA foreign_keys");
     setForeignKeys(false);
     try {
@@ -125,7 +182,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
     String second = secondName();
     Configuration configuration = database.getConfiguration();
     if (second != null
-        && name.equals(MAIN)
+        && isDefault()
         && !second.equalsIgnoreCase(configuration.getDefaultSchema())
         && Arrays.stream(configuration.getSchemas()).noneMatch(second::equalsIgnoreCase)) {
       throw new FlywayException(
@@ -158,9 +215,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
     if (!doExists()) {
       return new LockstepTable[0];
     }
-    return jdbcTemplate.queryForStringList(TABLES, MAIN).stream()
-        .map(this::getTable)
-        .toArray(LockstepTable[]::new);
+    return ownNames(TABLES).stream().map(this::getTable).toArray(LockstepTable[]::new);
   }
 
   @Override

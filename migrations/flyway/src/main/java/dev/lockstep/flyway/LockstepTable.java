@@ -21,7 +21,7 @@ final class LockstepTable extends Table<LockstepFlywayDatabase, LockstepSchema> 
                 "SELECT count(*) FROM pragma_table_list WHERE schema = ? AND name = ? COLLATE"
                     + " NOCASE",
                 LockstepSchema.MAIN,
-                name)
+                schema.prefix() + name)
             > 0;
   }
 

@@ -150,7 +150,7 @@ final class Orphans {
             key.id());
     String query =
         "SELECT %s, count(*) FROM %s WHERE _rowid_ IN (SELECT value FROM json_each(?)) GROUP BY 1"
-            .formatted(String.join(" || ', ' || ", values), quoted(key.child()));
+            .formatted(String.join(" || ', ' || ", values), "main." + quoted(key.child()));
     for (int from = 0; from < rowids.size(); from += ROWIDS_PER_QUERY) {
       List<String> part = rowids.subList(from, Math.min(from + ROWIDS_PER_QUERY, rowids.size()));
       groups.addAll(

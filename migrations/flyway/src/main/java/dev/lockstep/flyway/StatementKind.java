@@ -8,7 +8,7 @@ enum StatementKind {
       "(BEGIN (DEFERRED|IMMEDIATE|EXCLUSIVE)? (WORK|TRANSACTION( \\w+)?)?|START TRANSACTION)"
           + "( ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ (UN)?COMMITTED))? ;? $"),
   COMMIT("(COMMIT|END) (WORK|TRANSACTION( \\w+)?)? ;? $"),
-  ROLLBACK("ROLLBACK (WORK|TRANSACTION( \\w+)?)? ;? $"),
+  ROLLBACK("(ROLLBACK|ABORT) (WORK|TRANSACTION( \\w+)?)? ;? $"),
   FOREIGN_KEYS_ON(foreignKeys("ON|YES|TRUE|1")),
   FOREIGN_KEYS_OFF(foreignKeys("OFF|NO|FALSE|0")),
   DELETE("DELETE|TRUNCATE"),
@@ -18,6 +18,10 @@ enum StatementKind {
   OVERWRITE("UPDATE|REPLACE|MERGE|WITH|INSERT OR REPLACE"),
   INSERT("INSERT"),
   VACUUM("VACUUM ;? $"),
+  /** What Flyway runs outside a transaction on PostgreSQL, besides a plain VACUUM. */
+  MAINTENANCE(
+      "(CREATE|DROP) (UNIQUE )?INDEX CONCURRENTLY\\b|VACUUM\\b|REINDEX"
+          + " (SCHEMA|DATABASE|SYSTEM)\\b"),
   OTHER("");
 
   /** Matches any white space and comments. */

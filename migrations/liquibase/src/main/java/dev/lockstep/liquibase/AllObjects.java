@@ -9,7 +9,7 @@ import java.util.List;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 
-/** Drops all views and tables of the database, with their indexes, keys and triggers. */
+/** Drops all views and tables of the default schema, with their indexes, keys and triggers. */
 final class AllObjects {
   /**
    * Generates the DROP statements for the user's objects. The views that store triggers and
@@ -23,6 +23,7 @@ final class AllObjects {
           || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
       FROM pragma_table_list AS listed
       WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
+        AND name <> 'lockstep_collation_default'
       ORDER BY CASE
           WHEN type IN ('table', 'shadow') THEN 4
         WHEN name GLOB 'lockstep_trigger_*' THEN -1
@@ -32,6 +33,11 @@ final class AllObjects {
               GLOB 'create virtual*fts4*content=*' || lower(listed.name) || '[^a-z0-9_]*') THEN 3
           ELSE 1 END, name
       """;
+
+  /** Finds the schemas besides {@code public}, each of which is stored as a view. */
+  private static final String FURTHER_SCHEMAS =
+      "SELECT 1 FROM sqlite_schema WHERE type = 'view'"
+          + " AND name GLOB 'lockstep_schema_*' AND instr(sql, 'CREATE SCHEMA*/') > 0";
 
   private AllObjects() {}
 
@@ -89,6 +95,11 @@ final class AllObjects {
   }
 
   private static List<String> dropStatements(Statement statement) throws SQLException {
+    try (ResultSet further = statement.executeQuery(FURTHER_SCHEMAS)) {
+      if (further.next()) {
+        return List.of("ALTER SCHEMA public DROP ALL OBJECTS");
+      }
+    }
     List<String> drops = new ArrayList<>();
     try (ResultSet rows = statement.executeQuery(DROP_STATEMENTS)) {
       while (rows.next()) {

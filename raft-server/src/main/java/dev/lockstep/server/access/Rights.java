@@ -3,19 +3,22 @@ package dev.lockstep.server.access;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.Map;
 
 /**
  * A user's effective privileges, including those granted through roles.
  *
  * @param database the bit set of database-wide privileges
+ * @param schemas privileges on all tables of a schema besides {@code public}, by lower-case name
  * @param tables additional privileges, by lower-case table or view name
  */
-public record Rights(int database, Map<String, Integer> tables) {
+public record Rights(int database, Map<String, Integer> schemas, Map<String, Integer> tables) {
   /** The rights of a superuser. */
-  public static final Rights ALL = new Rights(Privilege.SUPERUSER.bit(), Map.of());
+  public static final Rights ALL = new Rights(Privilege.SUPERUSER.bit(), Map.of(), Map.of());
 
   public Rights {
+    schemas = Map.copyOf(schemas);
     tables = Map.copyOf(tables);
   }
 
@@ -24,7 +27,11 @@ public record Rights(int database, Map<String, Integer> tables) {
   }
 
   private int on(String table) {
-    int rights = database | tables.getOrDefault(table, 0);
+    // A grant on all tables that names no schema is one on those of public.
+    QualifiedName name = QualifiedName.ofStored(table);
+    int rights =
+        tables.getOrDefault(table, 0)
+            | (name.isInPublic() ? database : schemas.getOrDefault(name.schema(), 0));
     boolean mayAdvance = Privilege.SELECT.in(rights) && Privilege.UPDATE.in(rights);
     return mayAdvance ? rights | Privilege.USAGE.bit() : rights;
   }
@@ -52,7 +59,7 @@ public record Rights(int database, Map<String, Integer> tables) {
                 ? table.getKey().replaceFirst(RoutineView.ROUTINE_PREFIX, "routine ")
                 : (Privilege.USAGE.in(missing) ? "sequence " : "table ") + table.getKey();
         return "permission denied for "
-            + object
+            + QualifiedName.inMessage(object)
             + ": "
             + Privilege.describe(missing)
             + " is needed";

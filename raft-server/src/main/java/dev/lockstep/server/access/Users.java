@@ -40,9 +40,10 @@ public final class Users {
   /**
    * A row of the table of users and rights.
    *
-   * @param kind {@code user}, {@code id}, {@code role}, {@code database}, {@code table}, {@code
-   *     secret}, {@link AccessTable#NO_LOGIN} or {@link #CLUSTER}
-   * @param object the role that the grantee has, or the table that the rights are for
+   * @param kind {@code user}, {@code id}, {@code role}, {@code database}, {@code schema}, {@code
+   *     table}, {@code secret}, {@link AccessTable#NO_LOGIN}, {@link #CLUSTER}, or that of a
+   *     default privilege
+   * @param object the role that the grantee has, or the schema or table that the rights are for
    * @param rights a set of {@link Privilege}s
    * @param verifier the user's password verifier, or null if there is no password; for the kinds
    *     {@code id} and {@code secret}, their random value
@@ -77,11 +78,13 @@ public final class Users {
     Set<String> roles = new HashSet<>(List.of(user, AccessTable.EVERYBODY));
     Deque<String> open = new ArrayDeque<>(roles);
     int database = 0;
+    Map<String, Integer> schemas = new HashMap<>();
     Map<String, Integer> tables = new HashMap<>();
     while (!open.isEmpty()) {
       for (Entry entry : byGrantee.getOrDefault(open.pop(), List.of())) {
         switch (entry.kind()) {
           case "user", "database" -> database |= entry.rights();
+          case "schema" -> schemas.merge(entry.object(), entry.rights(), (a, b) -> a | b);
           case "table" -> tables.merge(entry.object(), entry.rights(), (a, b) -> a | b);
           case "role" -> {
             if (roles.add(entry.object())) {
@@ -92,7 +95,7 @@ public final class Users {
         }
       }
     }
-    return new Rights(database, tables);
+    return new Rights(database, schemas, tables);
   }
 
   public boolean isEmpty() {

@@ -483,6 +483,9 @@ final class BatchApplier {
       connection.defining();
       connection.writer().execute(command.statements().get(0).call().sql());
       inDoubt.accept(pending.index());
+      // This commits by itself too, so it must wait until the entry can no longer be voided.
+      connection.indexBuilds().afterVacuum();
+      connection.invertedIndexes().afterVacuum();
       pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0))));
     } catch (OutOfMemoryError e) {
       inDoubt.accept(pending.index());

@@ -3,6 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.BuildIndex;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
@@ -95,6 +96,11 @@ final class CommandApplier {
 
   /** The log index up to which every transaction gets a savepoint, because of a recent conflict. */
   private long savepointsUntil;
+
+  /**
+   * A full-text table stores a segment at each savepoint, so all replicas must set those of steps.
+   */
+  private boolean hasFullTextTables;
 
   /**
    * What the last failed certification has found. Two members that each differ from the leader in
@@ -237,11 +243,25 @@ final class CommandApplier {
         connection.feeds().trim(trim.feed(), trim.position());
         yield Done.INSTANCE;
       }
+      case BUILD_INDEX -> buildIndex(pending);
       case SET_CLOCK -> {
         sessions.clockWentBack(clock);
         yield Done.INSTANCE;
       }
     };
+  }
+
+  private CommandResult buildIndex(PendingCommand pending)
+      throws SQLException, TransactionAbortedException {
+    if (pending.outcome() != null) {
+      return pending.outcome();
+    }
+    BuildIndex command = (BuildIndex) pending.command();
+    CommandResult result = IndexSteps.apply(command, pending.index(), connection);
+    if (command.changesSchema()) {
+      runner.schemaMayHaveChanged();
+    }
+    return result;
   }
 
   private CommandResult open(OpenSession command, long index, long clock) {
@@ -290,6 +310,7 @@ final class CommandApplier {
     wholeDigest = connection.schema().wholeDigest();
     views = connection.schema().views();
     definitions = connection.schema().definitions();
+    hasFullTextTables = connection.schema().hasFullTextTables();
   }
 
   Definitions definitions() {
@@ -398,10 +419,11 @@ final class CommandApplier {
 
   private static ScriptContext scriptOf(Command command, Session session) {
     if (command instanceof ExecuteCommand execute) {
-      return new ScriptContext(execute.clockMillis(), execute.seed(), session.values());
+      return new ScriptContext(execute.clock(), execute.seed(), session.values());
+    } else if (command instanceof TransactionCommand transaction) {
+      return new ScriptContext(transaction.clock(), transaction.seed(), session.values());
     }
-    long seed = command instanceof TransactionCommand transaction ? transaction.seed() : 0;
-    return new ScriptContext(command.clockMillis(), seed, session.values());
+    return new ScriptContext(command.clockMillis(), 0, session.values());
   }
 
   private byte[] toKeep(Session session) {
@@ -494,8 +516,8 @@ final class CommandApplier {
    * Replays a transaction, and keeps its effects only if every result matches what the client saw.
    *
    * <p>A savepoint makes SQLite copy each changed page, and beyond 64 KiB create a temporary file
-   * for the copies. While conflicts are rare, it is cheaper to omit the savepoint and to repeat the
-   * batch after a conflict.
+   * for the copies. While conflicts are rare, it is cheaper to omit the savepoints of the
+   * transaction and of its steps, and to repeat the batch after a conflict or a failed write.
    */
   private CommandResult certify(TransactionCommand command, long index, ScriptContext script)
       throws SQLException, TransactionAbortedException, Interrupted, RetryBatch {
@@ -503,14 +525,14 @@ final class CommandApplier {
     if (savepoint) {
       connection.savepoint();
     }
-    int different = runner.firstDifference(command.steps(), script);
+    int different = runner.firstDifference(command.steps(), script, savepoint || hasFullTextTables);
     if (different < 0) {
       runner.checkCommit(script);
       if (savepoint) {
         connection.releaseSavepoint();
       }
       counters.certified(index, true);
-      return Done.INSTANCE;
+      return command.answer();
     }
     // Never lower the index: a repeated batch must keep the savepoint for its later conflicts.
     savepointsUntil = Math.max(savepointsUntil, index + SAVEPOINT_ENTRIES);

@@ -51,6 +51,11 @@ public final class CommittedSessions {
     return sessions.locks().holders();
   }
 
+  /** Returns the session that has a named lock as of the last commit, or null. */
+  public SessionId lockHolder(String name) {
+    return sessions.locks().holderOf(name);
+  }
+
   /** Returns a session's committed values of last_insert_rowid(), changes() and total_changes(). */
   public SessionValues valuesOf(SessionId id) {
     Session session = sessions.committed(id);

@@ -1,6 +1,7 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.server.command.BuildIndex;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
@@ -235,6 +236,7 @@ final class PendingCommand {
         || command instanceof RecordHistory
         || (command instanceof UploadPart part && part.offset() == 0)
         || command instanceof RaiseFormat
+        || (command instanceof BuildIndex build && build.changesSchema())
         || ScriptContext.containsDefinition(statements());
   }
 

@@ -296,7 +296,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.settings();
   }
 
-  /** The further databases, as of the last commit. Only the first database lists any. */
+  /** The additional databases, as of the last commit. Only the first database lists any. */
   public DatabaseCatalog databases() {
     return writer.databases();
   }

@@ -32,7 +32,10 @@ public interface ReplicaListener {
   /** Called after a batch is applied and committed, with its size and duration. */
   default void applied(int entries, long nanos) {}
 
-  /** Called after a command has changed the schema. */
+  /**
+   * Called after a command has changed the schema, and before {@link WriterAccess#schema} shows
+   * that. The calling thread holds the write connection's lock.
+   */
   default void schemaChanged(long schemaVersion) {}
 
   /** Called after commands have released the given named locks. */

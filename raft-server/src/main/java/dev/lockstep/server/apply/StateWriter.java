@@ -90,10 +90,7 @@ final class StateWriter {
    */
   private volatile long lastChangeIndex;
 
-  // The schema version and the member list that were last reported to listeners. Only the thread
-  // that applies log entries uses these two fields.
-  private long toldSchemaVersion;
-
+  /** The member list that listeners have last heard of. Only the apply thread uses it. */
   private MemberList toldMembers;
 
   private Set<String> releasedLocks = Set.of();
@@ -127,7 +124,6 @@ final class StateWriter {
         new WalCheckpoints(
             options.database(), this::currentFile, new Pause(), health::checkpointFailed);
     this.contents = new ContentSnapshots(options.database(), health::condemn);
-    this.toldSchemaVersion = applier.schemaVersion();
     this.toldMembers = members;
   }
 
@@ -207,6 +203,9 @@ final class StateWriter {
               doubt::extendTo,
               history,
               feedProgress);
+      if (file.equals(currentFile)) {
+        tellSchema();
+      }
       seeApplied();
       currentFile = file;
     } catch (SQLException | RuntimeException | Error e) {
@@ -236,6 +235,16 @@ final class StateWriter {
     access.setSchema(applier.schemaStamp());
     applied = applier.state();
     version = new StateVersion(applied.index(), (int) applier.schemaVersion());
+  }
+
+  /**
+   * Tells listeners of a new schema in the file that they know. Call before {@link #seeApplied}.
+   */
+  private void tellSchema() {
+    long schemaVersion = applier.schemaVersion();
+    if (access.schema().version() != (int) schemaVersion) {
+      listeners.tell(listener -> listener.schemaChanged(schemaVersion));
+    }
   }
 
   /**
@@ -275,6 +284,7 @@ final class StateWriter {
       } finally {
         // Publish the state even after a failure, because earlier commands of the batch may have
         // been committed.
+        tellSchema();
         seeApplied();
         releasedLocks = sessions.locks().takeReleased();
       }
@@ -361,8 +371,8 @@ final class StateWriter {
   }
 
   /**
-   * Notifies listeners of schema changes, member changes and released named locks. Call even after
-   * a batch has failed, because part of it may have been committed.
+   * Notifies listeners of a restore, member changes and released named locks. Call even after a
+   * batch has failed, because part of it may have been committed.
    */
   void tellChanges() {
     if (isReplaced) {
@@ -370,11 +380,6 @@ final class StateWriter {
       listeners.tell(listener -> listener.fileReplaced(currentFile));
       // The history may have a new ancestor.
       listeners.tell(listener -> listener.membersChanged(members));
-    }
-    long schemaVersion = applier.schemaVersion();
-    if (schemaVersion != toldSchemaVersion) {
-      toldSchemaVersion = schemaVersion;
-      listeners.tell(listener -> listener.schemaChanged(schemaVersion));
     }
     MemberList changed = members;
     if (changed.version() != toldMembers.version()) {
@@ -533,7 +538,6 @@ final class StateWriter {
     LOG.info("the state is now that of the snapshot at index {}", applied.index());
     listeners.tell(listener -> listener.fileReplaced(currentFile));
     toldMembers = members;
-    toldSchemaVersion = applier.schemaVersion();
     listeners.tell(listener -> listener.membersChanged(toldMembers));
   }
 

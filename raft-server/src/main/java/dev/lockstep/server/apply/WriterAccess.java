@@ -5,6 +5,7 @@ import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -19,6 +20,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class WriterAccess {
   private static final Logger LOG = LoggerFactory.getLogger(WriterAccess.class);
+
+  /** Bounds the pages that a rewind copies back. */
+  private static final int REWOUND_ROWS_MAX = 8;
+
+  /** Bounds the pages that rewinds leave marked as changed. */
+  private static final int REWINDS_MAX = 64;
 
   private final WriterLock lock = new WriterLock();
   private final DiskSpace room;
@@ -35,6 +42,12 @@ public final class WriterAccess {
 
   /** The proposed log entry whose effects the open SQLite transaction contains, or null. */
   private ExecutedEntry executed;
+
+  /** Whether the open SQLite transaction begins with the savepoint of {@link #beginMarked}. */
+  private boolean isMarked;
+
+  private long changesAtMark;
+  private int rewinds;
 
   WriterAccess(DiskSpace room, Consumer<ReplicaFault> onFault) {
     this.room = room;
@@ -99,6 +112,47 @@ public final class WriterAccess {
   }
 
   /**
+   * Like {@link #begin}, but <i>rewinds</i> the open SQLite transaction to a savepoint at its start
+   * if that is cheaper. A ROLLBACK and a BEGIN would lock the file anew, and drop the changed pages
+   * from the cache. Call {@link #unmark} before any work other than a query or one write of rows.
+   */
+  public void beginMarked(Object newUser, boolean foreignKeys) throws SQLException {
+    if (rewind(foreignKeys)) {
+      user = newUser;
+    } else {
+      begin(newUser, foreignKeys);
+    }
+    connection.mark();
+    changesAtMark = connection.writer().totalChanges();
+    isMarked = true;
+  }
+
+  private boolean rewind(boolean foreignKeys) throws SQLException {
+    SqliteWriter writer = connection.writer();
+    boolean mayRewind =
+        isMarked
+            && executed == null
+            && rewinds++ < REWINDS_MAX
+            && !connection.isBeingDefined()
+            && !writer.needsReload()
+            && writer.enforcesForeignKeys() == foreignKeys
+            && writer.totalChanges() - changesAtMark <= REWOUND_ROWS_MAX;
+    isMarked = false;
+    return mayRewind && connection.rollbackToMark();
+  }
+
+  /**
+   * Releases the savepoint of {@link #beginMarked}, for which SQLite copies every changed page.
+   * Does nothing if there is none. No later savepoint may be open.
+   */
+  public void unmark() throws SQLException {
+    if (isMarked) {
+      isMarked = false;
+      connection.releaseMark();
+    }
+  }
+
+  /**
    * Whether the SQLite transaction that {@code someUser} opened with {@link #begin} is still open.
    * Thread-safe.
    */
@@ -136,6 +190,7 @@ public final class WriterAccess {
   /** Rolls back the open SQLite transaction, if any. */
   public void rollback() throws SQLException {
     executed = null;
+    isMarked = false;
     if (user != null) {
       if (connection.isBeingDefined()) {
         runner.schemaMayHaveChanged();
@@ -148,6 +203,8 @@ public final class WriterAccess {
   private void closed() {
     user = null;
     executed = null;
+    isMarked = false;
+    rewinds = 0;
   }
 
   /**

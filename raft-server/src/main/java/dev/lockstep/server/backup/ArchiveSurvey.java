@@ -99,15 +99,17 @@ public final class ArchiveSurvey {
         end = missingUpTo(next);
       }
     }
-    return "index "
-        + base.index()
+    return "index " + base.index() + " to " + last + ", " + period(base.clockMillis(), clock) + end;
+  }
+
+  /** A database has no time until its first write. */
+  private static String period(long firstMillis, long lastMillis) {
+    if (lastMillis == 0) {
+      return "before the first write";
+    }
+    return (firstMillis == 0 ? "the beginning" : Instant.ofEpochMilli(firstMillis))
         + " to "
-        + last
-        + ", "
-        + (base.clockMillis() == 0 ? "the beginning" : Instant.ofEpochMilli(base.clockMillis()))
-        + " to "
-        + Instant.ofEpochMilli(clock)
-        + end;
+        + Instant.ofEpochMilli(lastMillis);
   }
 
   private static String missingUpTo(long index) {

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The further databases that a cluster had at a moment. The catalog in the restored first database
- * says which they were, by id, so that a name which was used twice is no problem.
+ * The additional databases that a cluster had at a moment. The catalog in the restored first
+ * database says which they were, by id, so that a name which was used twice is no problem.
  *
  * @param further the history of each
  * @param unlisted the names of archived databases that the catalog has never heard of
  */
 public record ArchivedCluster(List<ArchivedHistory> further, List<String> unlisted) {
   /**
-   * Finds the further databases in the archive.
+   * Finds the additional databases in the archive.
    *
    * @param first the first database, restored to the target
    * @param except the names of databases to leave out

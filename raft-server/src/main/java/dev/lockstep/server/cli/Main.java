@@ -130,7 +130,7 @@ public final class Main {
       }
     }
     DatabaseFlag.useEnvironment(commandLine, environment);
-    return commandLine.execute(args);
+    return commandLine.execute(ArgumentFiles.expandMarked(args));
   }
 
   /**

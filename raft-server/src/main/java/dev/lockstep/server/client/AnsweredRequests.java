@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.Measurements.RequestKind;
+import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -42,7 +43,12 @@ final class AnsweredRequests {
    * @param internal whether the node itself has sent it. Such a request waits for the first
    *     election, so its duration is no reason for a warning.
    */
-  void answered(Request request, long connection, ClientMessage.Hello hello, boolean internal) {
+  void answered(
+      Request request,
+      long connection,
+      ClientMessage.Hello hello,
+      ClientTraits traits,
+      boolean internal) {
     long nanos = System.nanoTime() - request.arrivedNanos();
     ServerMessage answer = request.given();
     Failure failure = failure(answer);
@@ -62,7 +68,7 @@ final class AnsweredRequests {
       request.run().completed();
     }
     if (!internal && nanos >= slow.nanosMin()) {
-      slow.log(request, nanos, connection, hello);
+      slow.log(request, nanos, connection, hello, traits);
     }
     if (request.message() instanceof Execute execute) {
       statistics.executed(execute, answer, nanos);

@@ -21,6 +21,7 @@ import dev.lockstep.protocol.SessionRequest.Outcome;
 import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.StateRequest.ReadContent;
 import dev.lockstep.protocol.StateRequest.ReadState;
+import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.TransactionRequest.Rollback;
@@ -50,6 +51,7 @@ import dev.lockstep.server.step.ConnectionTransactions;
 import dev.lockstep.server.step.EarlyReads;
 import dev.lockstep.server.step.ReadOnlyTransactions;
 import dev.lockstep.server.step.StepRequests;
+import dev.lockstep.server.step.StepwiseCalls;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Outcomes;
@@ -142,7 +144,7 @@ final class Calls {
     this.shared = shared;
     this.database = shared.database();
     this.writes = shared.writes();
-    this.rowWaits = new RowWaits(database, traits);
+    this.rowWaits = new RowWaits(database, writes, traits);
     this.outcomes = writes.outcomes();
     this.hasDatabase = hasDatabase;
     this.permissions = permissions;
@@ -167,6 +169,12 @@ final class Calls {
                 database, shared.workers(), freshness, readers, statements, runner, reads),
             new EarlyReads(statements, reads),
             steps,
+            new StepwiseCalls(
+                steps,
+                new StepRequests(
+                    database, shared.system(), freshness, writes, permissions.asDefiner(), traits),
+                permissions,
+                traits),
             new CommitRequests(database, freshness, writes.proposals(), shared.workers()),
             spooled,
             permissions);
@@ -205,8 +213,9 @@ final class Calls {
     // first run such a write as a trial, which would block the event loop. So would a wait for
     // rows.
     return known != null
-            && known.writes()
-            && (!writes.isPlain(known) || rowWaits.mayWait((Execute) message))
+            && (known.needsTransaction()
+                || (known.writes()
+                    && (!writes.isPlain(known) || rowWaits.mayWait((Execute) message))))
         ? null
         : known;
   }
@@ -427,6 +436,9 @@ final class Calls {
       if (known != null) {
         ModeAnswers.attach(request, known);
       }
+      if (plan.needsTransaction() && !execute.readOnly()) {
+        return runAsSteps(request, execute);
+      }
       if (plan.databaseCommand() != null) {
         return database.first().cluster().execute(request, plan.databaseCommand());
       }
@@ -434,12 +446,22 @@ final class Calls {
         // The driver takes advisory locks beside its open transaction.
         transactions.releaseLog();
       }
+      if (plan.writes() && known == null) {
+        plan =
+            writes.buildIndexes(
+                request,
+                plan,
+                traits,
+                () -> statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT));
+      }
       if (plan.writes()) {
-        rowWaits.lock(request, execute, plan, foreignKeys, known == null);
-        writes.execute(request, execute, plan, traits, foreignKeys, known == null);
+        write(request, execute, plan, known == null);
         return ANSWERED_ELSEWHERE;
       }
     } catch (RefusedException e) {
+      if (StepwiseCalls.areAskedFor(e, execute)) {
+        return runAsSteps(request, execute);
+      }
       // Do not report the failure directly: an earlier attempt of this write may have been applied.
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
@@ -459,6 +481,51 @@ final class Calls {
       return answer;
     }
     return reads.read(request, execute, plan);
+  }
+
+  /**
+   * Proposes an autocommit write once its rows are free. Replicas know no locks, so a write with
+   * SKIP LOCKED or NOWAIT that may meet one runs as a transaction, whose steps name their rows.
+   */
+  private void write(Request request, Execute execute, Plan plan, boolean mayBlock)
+      throws RefusedException {
+    if (!execute.waitsForRows()
+        || !plan.avoidsRowWaits()
+        || database.replica().format() < FirstFormat.ANSWERED_COMMITS) {
+      rowWaits.lock(request, execute, plan, foreignKeys, mayBlock);
+    } else if (!rowWaits.tryLock(request, execute, plan, foreignKeys, mayBlock)) {
+      if (tryAsTransaction(request, execute)) {
+        return;
+      }
+      ModeAnswers.attach(request, plan);
+      rowWaits.lock(request, execute, plan, foreignKeys, mayBlock);
+    }
+    writes.execute(request, execute, plan, traits, foreignKeys, mayBlock);
+  }
+
+  /** Returns false if a transaction cannot lock the write's rows. Nothing is changed then. */
+  private boolean tryAsTransaction(Request request, Execute execute) throws RefusedException {
+    try {
+      transactions.runAsSteps(
+          request, execute, TransactionParameters.DEFAULT.readCommitted(0, 0), foreignKeys);
+      return true;
+    } catch (RefusedException e) {
+      String state = e.failure().sqlState();
+      if (!state.equals(SqlState.PROGRAM_LIMIT_EXCEEDED.code())
+          && !state.equals(SqlState.NOT_SUPPORTED.code())) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private ServerMessage runAsSteps(Request request, Execute execute) {
+    try {
+      transactions.runAsSteps(request, execute, TransactionParameters.DEFAULT, foreignKeys);
+    } catch (RefusedException e) {
+      outcomes.refuse(request, e.failure());
+    }
+    return ANSWERED_ELSEWHERE;
   }
 
   /**
@@ -590,5 +657,9 @@ final class Calls {
     if (!unwanted.isEmpty()) {
       shared.workers().release(() -> unwanted.forEach(OpenRows::close));
     }
+  }
+
+  ClientTraits traits() {
+    return traits;
   }
 }

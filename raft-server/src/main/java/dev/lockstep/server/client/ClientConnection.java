@@ -20,4 +20,12 @@ public interface ClientConnection {
 
   /** Runs a task on the connection's event loop, or drops it if the loop has shut down. */
   void execute(Runnable task);
+
+  /**
+   * Runs a task that passes a request to another thread, as soon as that thread could answer. Call
+   * while the connection delivers a request or an answer.
+   */
+  default void handOff(Runnable task) {
+    task.run();
+  }
 }

@@ -189,9 +189,12 @@ final class DatabaseConversation implements Conversation {
   }
 
   private void onWorker(Request request, Runnable task) {
-    if (!shared.workers().execute(task)) {
-      request.answer(Failures.busy("too many requests wait for a thread of this node"));
-    }
+    connection.handOff(
+        () -> {
+          if (!shared.workers().execute(task)) {
+            request.answer(Failures.busy("too many requests wait for a thread of this node"));
+          }
+        });
   }
 
   private void callOnNewDatabase(Request request) {
@@ -285,7 +288,9 @@ final class DatabaseConversation implements Conversation {
       stateSinceNanos = System.nanoTime();
     }
     shared.conversations().requestEnded();
-    shared.answered().answered(request, id, hello, connection instanceof InternalClient);
+    shared
+        .answered()
+        .answered(request, id, hello, calls.traits(), connection instanceof InternalClient);
     if (request == running) {
       running = null;
     } else {

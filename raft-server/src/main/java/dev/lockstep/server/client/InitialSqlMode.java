@@ -1,6 +1,9 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.catalog.CollationView;
+import dev.lockstep.sql.catalog.Collations;
+import dev.lockstep.sql.runtime.value.Collation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -60,6 +63,14 @@ final class InitialSqlMode {
             });
   }
 
+  /** Returns what follows the switch in the same entry, so that no client comes between. */
+  private String choiceOfCollation() {
+    Collation collation = Collations.builtIn(database.options().collation());
+    return collation.isIcu()
+        ? "; " + new CollationView(CollationView.DEFAULT, collation).definition()
+        : "";
+  }
+
   private CompletableFuture<?> switchIfEmpty(boolean foundTable) {
     if (foundTable && isPending()) {
       LOG.warn(
@@ -69,7 +80,7 @@ final class InitialSqlMode {
       hasTables = true;
     }
     return isPending() && database.leads()
-        ? client.write(SWITCH)
+        ? client.write(SWITCH + choiceOfCollation())
         : CompletableFuture.completedFuture(null);
   }
 }

@@ -19,6 +19,7 @@ import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -88,7 +89,7 @@ final class SlowStatements {
   }
 
   /** Logs a slow request asynchronously. */
-  void log(Request request, long nanos, long connection, Hello hello) {
+  void log(Request request, long nanos, long connection, Hello hello, ClientTraits traits) {
     boolean statement = request.message() instanceof Execute || request.message() instanceof Commit;
     if (!statement) {
       return;
@@ -97,21 +98,26 @@ final class SlowStatements {
       dropped.incrementAndGet();
       return;
     }
-    if (!workers.execute(() -> write(request, nanos, connection, hello))) {
+    if (!workers.execute(() -> write(request, nanos, connection, hello, traits))) {
       dropped.incrementAndGet();
     }
   }
 
-  private void write(Request request, long nanos, long connection, Hello hello) {
-    long waiting = request.begunNanos() - request.arrivedNanos();
+  private void write(
+      Request request, long nanos, long connection, Hello hello, ClientTraits traits) {
     long consensus = request.committedNanos() - request.begunNanos();
+    // A request that ends during a wait for a lock has not begun again after it.
+    long waiting =
+        Math.max(
+            request.begunNanos() - request.arrivedNanos(),
+            Math.min(request.contention().lockWaitNanos(), nanos - consensus));
     Execute execute = request.message() instanceof Execute given ? given : null;
     SessionId session =
         execute == null ? ((Commit) request.message()).session() : execute.session();
     String client = database.options().nodeId() + "/" + connection;
     String application = hello.properties().getOrDefault("ApplicationName", "");
     String text = execute == null ? "COMMIT" : text(execute);
-    String plan = execute == null ? "" : plan(execute, hello);
+    String plan = execute == null ? "" : plan(execute, traits);
     Failure failure = AnsweredRequests.failure(request.given());
     long endedMillis =
         System.currentTimeMillis() - millis(System.nanoTime() - request.arrivedNanos() - nanos);
@@ -125,7 +131,7 @@ final class SlowStatements {
             millis(waiting),
             millis(consensus),
             rows(request.given()),
-            failure == null ? null : failure.sqlState(),
+            failure == null || isRetried(failure) ? null : failure.sqlState(),
             plan));
     LOG.atWarn()
         .addKeyValue("connection", client)
@@ -158,10 +164,19 @@ final class SlowStatements {
 
   private static String outcome(ServerMessage answer) {
     Failure failure = AnsweredRequests.failure(answer);
-    if (failure != null) {
-      return "error " + failure.sqlState();
+    if (failure == null) {
+      return rows(answer) + " rows";
     }
-    return rows(answer) + " rows";
+    return isRetried(failure) ? "to be retried" : "error " + failure.sqlState();
+  }
+
+  /** Whether the driver answers a failure by sending the request again, as after a row wait. */
+  private static boolean isRetried(Failure failure) {
+    return switch (failure.kind()) {
+      case BUSY -> !failure.sqlState().equals(SqlState.DISK_FULL.code());
+      case SESSION_REQUIRED, NOT_LEADER -> true;
+      default -> false;
+    };
   }
 
   private static long rows(ServerMessage answer) {
@@ -224,16 +239,19 @@ final class SlowStatements {
         call.types().isEmpty()
             ? null
             : analyzer.cached(
-                analyzer.openParameters(sql).typed(sql, BoundType.names(call.types())));
+                analyzer
+                    .openParameters(sql)
+                    .typed(sql, BoundType.names(call.types()), call.parameterRows()));
     return typed == null ? analyzer.cached(sql) : typed;
   }
 
   /** Returns SQLite's current query plan, or an empty string if it is unavailable. */
-  private String plan(Execute execute, Hello hello) {
+  private String plan(Execute execute, ClientTraits traits) {
     List<String> steps = new ArrayList<>();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
+      StatementAnalyzer analyzer = traits.analyzer(execute);
       for (StatementCall call : execute.calls()) {
-        Analysis analysis = cached(call, database.analyzer().in(ClientTraits.dialectOf(hello)));
+        Analysis analysis = cached(call, analyzer);
         if (analysis == null || steps.size() >= STATEMENTS_MAX) {
           break;
         }

@@ -26,7 +26,8 @@ public sealed interface Command
         VoidedWrite,
         RecordHistory,
         UploadPart,
-        RestoreUpload {
+        RestoreUpload,
+        BuildIndex {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -160,6 +161,7 @@ public sealed interface Command
           case VOIDED_WRITE -> VoidedWrite.decode(database, in);
           case RECORD_HISTORY -> RecordHistory.decode(database, in);
           case UPLOAD_PART -> UploadPart.decode(database, in);
+          case BUILD_INDEX -> BuildIndex.decode(database, in);
           case RESTORE_UPLOAD -> RestoreUpload.decode(database, in);
         };
     in.expectEnd();

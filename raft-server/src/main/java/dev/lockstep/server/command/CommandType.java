@@ -22,7 +22,8 @@ public enum CommandType {
   VOIDED_WRITE(13),
   RECORD_HISTORY(14),
   UPLOAD_PART(15),
-  RESTORE_UPLOAD(16);
+  RESTORE_UPLOAD(16),
+  BUILD_INDEX(17);
 
   private static final CommandType[] VALUES = values();
 

@@ -5,6 +5,8 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +19,7 @@ import java.util.List;
  *     {@code changes()}, {@code total_changes()}); replicas set those values regardless
  * @param waitsForLock whether the leader retries if another session holds a named lock; in that
  *     case the command has no effect and its sequence number can be reused
+ * @param clock the {@link ClockValue} that the statements see
  * @param operationsMax the budget of SQLite operations, derived from the leader's trial run; 0 for
  *     the default. From format 4 on, it is the fuel of programs
  * @param foreignKeys whether foreign keys are enforced
@@ -26,7 +29,7 @@ public record ExecuteCommand(
     String database,
     SessionId session,
     long sequence,
-    long clockMillis,
+    long clock,
     long seed,
     boolean primesSession,
     boolean waitsForLock,
@@ -49,7 +52,7 @@ public record ExecuteCommand(
       String database,
       SessionId session,
       long sequence,
-      long clockMillis,
+      long clock,
       long seed,
       boolean primesSession,
       boolean waitsForLock,
@@ -60,7 +63,7 @@ public record ExecuteCommand(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         primesSession,
         waitsForLock,
@@ -74,50 +77,41 @@ public record ExecuteCommand(
       String database,
       SessionId session,
       long sequence,
-      long clockMillis,
+      long clock,
       long seed,
       boolean primesSession,
       boolean waitsForLock,
       List<StatementCommand> statements) {
     this(
-        database,
-        session,
-        sequence,
-        clockMillis,
-        seed,
-        primesSession,
-        waitsForLock,
-        0,
-        true,
-        statements);
+        database, session, sequence, clock, seed, primesSession, waitsForLock, 0, true, statements);
   }
 
   public ExecuteCommand(
       String database,
       SessionId session,
       long sequence,
-      long clockMillis,
+      long clock,
       long seed,
       boolean primesSession,
       List<StatementCommand> statements) {
-    this(database, session, sequence, clockMillis, seed, primesSession, false, statements);
+    this(database, session, sequence, clock, seed, primesSession, false, statements);
   }
 
   /** Returns a copy with the given limit on SQLite bytecode operations. */
   public ExecuteCommand withOperationsMax(long newOperationsMax) {
-    return tried(clockMillis, newOperationsMax);
+    return tried(clock, newOperationsMax);
   }
 
   /**
    * Returns a copy with a new timestamp and a new limit on SQLite bytecode operations. The leader
    * derives the limit by running the write before proposing it.
    */
-  public ExecuteCommand tried(long newClockMillis, long newOperationsMax) {
+  public ExecuteCommand tried(long newClock, long newOperationsMax) {
     return new ExecuteCommand(
         database,
         session,
         sequence,
-        newClockMillis,
+        newClock,
         seed,
         primesSession,
         waitsForLock,
@@ -132,7 +126,7 @@ public record ExecuteCommand(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         primesSession,
         waitsForLock,
@@ -148,7 +142,7 @@ public record ExecuteCommand(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         primesSession,
         waitsForLock,
@@ -169,7 +163,15 @@ public record ExecuteCommand(
   }
 
   @Override
+  public long clockMillis() {
+    return ClockValue.millis(clock);
+  }
+
+  @Override
   public int entryFormat() {
+    if (ClockValue.micros(clock) != 0) {
+      return FirstFormat.MICROSECONDS;
+    }
     if (triggerDigest != 0) {
       return 3;
     }
@@ -180,7 +182,7 @@ public record ExecuteCommand(
   public void encodeBody(WireWriter out) {
     session.encode(out);
     out.writeVarLong(sequence);
-    out.writeVarLong(clockMillis);
+    out.writeVarLong(clock);
     out.writeLong(seed);
     out.writeByte(
         (primesSession ? PRIMES_SESSION : 0)
@@ -200,7 +202,7 @@ public record ExecuteCommand(
   static ExecuteCommand decode(String database, WireReader in) {
     SessionId session = SessionId.decode(in);
     long sequence = in.readVarLong();
-    long clockMillis = in.readVarLong();
+    long clock = in.readVarLong();
     long seed = in.readLong();
     int flags = in.readByte();
     if ((flags
@@ -216,7 +218,7 @@ public record ExecuteCommand(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         (flags & PRIMES_SESSION) != 0,
         (flags & WAITS_FOR_LOCK) != 0,

@@ -11,6 +11,7 @@ import dev.lockstep.sql.facts.rows.KeyDigests;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.util.ArrayList;
@@ -182,8 +183,9 @@ public record StatementCommand(
   }
 
   /** Whether the leader has added this statement to a client's DDL. It has no result of its own. */
-  public boolean updatesWrittenTexts() {
-    return kind == Kind.DEFINITION && WrittenTexts.isUpdate(call.sql());
+  public boolean updatesCatalog() {
+    return kind == Kind.DEFINITION
+        && (WrittenTexts.isUpdate(call.sql()) || ObjectTable.isUpdate(call.sql()));
   }
 
   /** Whether the text is a {@link RoutineProgram}, and no SQL. */
@@ -199,8 +201,10 @@ public record StatementCommand(
     if (isProgram()) {
       return FirstFormat.PROGRAMS;
     }
-    if (updatesWrittenTexts()) {
-      return FirstFormat.WRITTEN_TEXTS;
+    if (updatesCatalog()) {
+      return ObjectTable.isUpdate(call.sql())
+          ? FirstFormat.STORED_CATALOG
+          : FirstFormat.WRITTEN_TEXTS;
     }
     if (schemaDigest != 0) {
       return FirstFormat.STANDARD_MODE;

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,7 @@ import java.util.List;
  * the requests, and commits only if all results match.
  *
  * @param sequence the positive sequence number of this write within its session
- * @param clockMillis the clock of all steps, fixed when the transaction began
+ * @param clock the {@link ClockValue} of all steps, fixed when the transaction began
  * @param seed the seed of all steps, used together with the statement's number in the script
  * @param seenIndex ignored, and 0 in new entries. Nodes that read at most format 2 skip queries of
  *     tables that were not written after this index; 0 makes them run every step
@@ -24,18 +25,21 @@ import java.util.List;
  *     before its commit, or 0 for the default budget. From format 4 on, it is the fuel of programs
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
+ * @param answer the entry's result if it commits. That is {@code Done}, unless the leader has run
+ *     an autocommit request as this transaction
  */
 public record TransactionCommand(
     String database,
     SessionId session,
     long sequence,
-    long clockMillis,
+    long clock,
     long seed,
     long seenIndex,
     long operationsMax,
     boolean foreignKeys,
     List<Step> steps,
-    int triggerDigest)
+    int triggerDigest,
+    CommandResult answer)
     implements Command {
   /** The maximum number of client requests in a transaction. */
   public static final int STEPS_MAX = Limits.STEPS_MAX;
@@ -49,6 +53,7 @@ public record TransactionCommand(
   private static final int FOREIGN_KEYS_OFF = 1;
   private static final int HAS_BUDGET = 2;
   private static final int HAS_TRIGGER_DIGEST = 4;
+  private static final int HAS_ANSWER = 8;
 
   public TransactionCommand {
     steps = List.copyOf(steps);
@@ -58,34 +63,53 @@ public record TransactionCommand(
       String database,
       SessionId session,
       long sequence,
-      long clockMillis,
+      long clock,
       long seed,
       long seenIndex,
       long operationsMax,
       boolean foreignKeys,
-      List<Step> steps) {
+      List<Step> steps,
+      int triggerDigest) {
     this(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         seenIndex,
         operationsMax,
         foreignKeys,
         steps,
-        0);
+        triggerDigest,
+        CommandResult.Done.INSTANCE);
+  }
+
+  private boolean hasAnswer() {
+    return answer instanceof CommandResult.Executed;
   }
 
   public TransactionCommand(
       String database,
       SessionId session,
       long sequence,
-      long clockMillis,
+      long clock,
+      long seed,
+      long seenIndex,
+      long operationsMax,
+      boolean foreignKeys,
+      List<Step> steps) {
+    this(database, session, sequence, clock, seed, seenIndex, operationsMax, foreignKeys, steps, 0);
+  }
+
+  public TransactionCommand(
+      String database,
+      SessionId session,
+      long sequence,
+      long clock,
       long seed,
       long seenIndex,
       List<Step> steps) {
-    this(database, session, sequence, clockMillis, seed, seenIndex, 0, true, steps);
+    this(database, session, sequence, clock, seed, seenIndex, 0, true, steps);
   }
 
   /**
@@ -121,7 +145,18 @@ public record TransactionCommand(
   }
 
   @Override
+  public long clockMillis() {
+    return ClockValue.millis(clock);
+  }
+
+  @Override
   public int entryFormat() {
+    if (hasAnswer()) {
+      return FirstFormat.ANSWERED_COMMITS;
+    }
+    if (ClockValue.micros(clock) != 0) {
+      return FirstFormat.MICROSECONDS;
+    }
     if (steps.size() > FEW_STEPS_MAX) {
       return FirstFormat.MANY_STEPS;
     }
@@ -139,14 +174,15 @@ public record TransactionCommand(
   public void encodeBody(WireWriter out) {
     session.encode(out);
     out.writeVarLong(sequence);
-    out.writeVarLong(clockMillis);
+    out.writeVarLong(clock);
     out.writeLong(seed);
     out.writeVarLong(seenIndex);
     if (entryFormat() > 1) {
       out.writeByte(
           (foreignKeys ? 0 : FOREIGN_KEYS_OFF)
               | (operationsMax > 0 ? HAS_BUDGET : 0)
-              | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0));
+              | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0)
+              | (hasAnswer() ? HAS_ANSWER : 0));
     }
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
@@ -161,16 +197,24 @@ public record TransactionCommand(
     if (triggerDigest != 0) {
       out.writeInt(triggerDigest);
     }
+    if (hasAnswer()) {
+      answer.encode(out);
+    }
   }
 
   static TransactionCommand decode(String database, int entryFormat, WireReader in) {
     SessionId session = SessionId.decode(in);
     long sequence = in.readVarLong();
-    long clockMillis = in.readVarLong();
+    long clock = in.readVarLong();
     long seed = in.readLong();
     long seenIndex = in.readVarLong();
     int flags = entryFormat > 1 ? in.readByte() : 0;
-    if ((flags & ~(FOREIGN_KEYS_OFF | HAS_BUDGET | HAS_TRIGGER_DIGEST)) != 0) {
+    int known =
+        FOREIGN_KEYS_OFF
+            | HAS_BUDGET
+            | HAS_TRIGGER_DIGEST
+            | (entryFormat < FirstFormat.ANSWERED_COMMITS ? 0 : HAS_ANSWER);
+    if ((flags & ~known) != 0) {
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
     long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
@@ -190,12 +234,13 @@ public record TransactionCommand(
         database,
         session,
         sequence,
-        clockMillis,
+        clock,
         seed,
         seenIndex,
         operationsMax,
         (flags & FOREIGN_KEYS_OFF) == 0,
         steps,
-        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0);
+        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0,
+        (flags & HAS_ANSWER) != 0 ? CommandResult.decode(in) : CommandResult.Done.INSTANCE);
   }
 }

@@ -17,6 +17,9 @@ public final class NativeLibraries {
   private static final String NETTY = "io.netty.native.workdir";
   private static final String SYSTEM = "java.io.tmpdir";
 
+  /** The room that SQLite's unpacked library needs. */
+  private static final long LIBRARY_BYTES = 2_000_000;
+
   private NativeLibraries() {}
 
   /**
@@ -33,7 +36,7 @@ public final class NativeLibraries {
         new FileOperations().deleteTree(directory);
       }
       PrivateFiles.createDirectories(directory);
-      if (mayRunFrom(directory)) {
+      if (mayRunFrom(directory) && directory.toFile().getUsableSpace() >= LIBRARY_BYTES) {
         System.setProperty(SQLITE, directory.toString());
         if (!mayRunFrom(system())) {
           // Unpack Netty's native library here too, or Netty would fall back to its slower Java

@@ -8,8 +8,8 @@ import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.sql.SQLException;
 
 /**
- * Runs a program's write, and then its AFTER triggers. A write inside a trigger has a queue of its
- * own, which is drained before that trigger continues, as in PostgreSQL.
+ * Runs a program's write with all triggers that are not folded into it. A write inside a trigger
+ * has a queue of its own, which is drained before that trigger continues, as in PostgreSQL.
  *
  * @param rowEvents null if the program only reads
  */
@@ -32,8 +32,15 @@ record AfterTriggers(
     if (rowEvents == null || write.effect() != Op.Effect.CHANGE) {
       throw CallFrame.malformed();
     }
-    long changesBefore = script.values().totalChanges();
     try (EventQueue queue = new EventQueue(write.reactions(), memory)) {
+      SessionValues before = script.values();
+      for (EventQueue.Event event = queue.nextBeforeWrite();
+          event != null;
+          event = queue.nextBeforeWrite()) {
+        fire(event);
+        restore(before);
+      }
+      long changesBefore = script.values().totalChanges();
       StatementResult result;
       rowEvents.reportTo(queue);
       try {
@@ -47,18 +54,27 @@ record AfterTriggers(
         if (hasCascaded) {
           checkCascade(event.reaction(), written.changes());
         }
-        script.fuel().use(1L + (RowEncoder.bytesOf(event.arguments()) >> 10));
-        for (int routine : event.reaction().routines()) {
-          invoker.invoke(routine, event.arguments());
-        }
+        fire(event);
       }
-      // As in SQLite, the writes of triggers change neither last_insert_rowid() nor changes().
-      SessionValues now = script.values();
-      script.setValues(
-          new SessionValues(
-              written.lastInsertRowid(), written.changes(), now.totalChanges(), now.taken()));
+      restore(written);
       return result;
     }
+  }
+
+  private void fire(EventQueue.Event event)
+      throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {
+    script.fuel().use(1L + (RowEncoder.bytesOf(event.arguments()) >> 10));
+    for (int routine : event.reaction().routines()) {
+      invoker.invoke(routine, event.arguments());
+    }
+  }
+
+  /** As in SQLite, the writes of triggers change neither last_insert_rowid() nor changes(). */
+  private void restore(SessionValues earlier) {
+    SessionValues now = script.values();
+    script.setValues(
+        new SessionValues(
+            earlier.lastInsertRowid(), earlier.changes(), now.totalChanges(), now.taken()));
   }
 
   private static void checkCascade(Op.Reaction reaction, long rows) throws StatementRefused {
@@ -71,7 +87,8 @@ record AfterTriggers(
     if (!isAllowed) {
       throw new StatementRefused(
           SqlState.NOT_SUPPORTED.code(),
-          "an AFTER trigger of "
+          (reaction.moment() == Op.Moment.BEFORE_STATEMENT ? "a BEFORE" : "an AFTER")
+              + " trigger of "
               + reaction.table()
               + " uses a table that the statement's cascade changes; change the child rows first");
     }

@@ -39,6 +39,7 @@ final class ChangeRunner {
    */
   StatementResult runCaptured(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    connection.indexBuilds().beforeWrite(statement.call().sql());
     boolean replaces = connection.feeds().beginReplace(statement.call().sql());
     try {
       // Earlier statements differ between nodes, so their calls must not count.

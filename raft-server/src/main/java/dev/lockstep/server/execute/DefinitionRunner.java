@@ -10,11 +10,18 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.FeedReconciliation;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
+import dev.lockstep.sql.runtime.inverted.InvertedIndex;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.DefaultPrivileges;
 import dev.lockstep.sql.runtime.stored.IndexGuard;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
+import dev.lockstep.sql.runtime.stored.RoleList;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -33,6 +40,12 @@ final class DefinitionRunner {
    */
   private FeedReconciliation reconciliation;
 
+  /** Whether the running list of statements has had a definition that the catalog must follow. */
+  private boolean hasDefined;
+
+  /** Null unless the running list has had a definition, and there are default privileges. */
+  private DefaultPrivileges defaults;
+
   DefinitionRunner(StateConnection connection, StatementRunner statements, ChangeRunner changes) {
     this.connection = connection;
     this.statements = statements;
@@ -47,6 +60,14 @@ final class DefinitionRunner {
     }
     String sql = statement.call().sql();
     connection.defining();
+    if (!hasDefined && connection.hasAgreedOn(FirstFormat.STORED_CATALOG)) {
+      hasDefined = true;
+      // Objects from before the catalog keep their OIDs, whatever this definition does to others.
+      watchNewObjects();
+    } else if (DefaultPrivileges.isChange(sql) || (defaults != null && AccessTable.isChange(sql))) {
+      // The objects so far get the default privileges so far, and a REVOKE must find them.
+      reconcileCatalog();
+    }
     if (reconciliation == null) {
       ReplacedTables replaced =
           connection.hasAgreedOn(FirstFormat.FEED_MIGRATIONS)
@@ -56,10 +77,15 @@ final class DefinitionRunner {
     } else {
       reconciliation.continueWith(sql);
     }
+    connection.indexBuilds().beforeDefinition(sql);
     StatementResult result =
-        FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : define(statement, run);
+        FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : defineWithPostings(statement, run);
+    connection.indexBuilds().afterDefinition();
+    if (hasDefined && DefaultPrivileges.isChange(sql)) {
+      watchNewObjects();
+    }
     if (reconciliation != null && reconciliation.endsWith(sql)) {
-      reconciliation.finish(run.script().clockMillis());
+      reconciliation.finish(ClockValue.millis(run.script().clock()));
       reconciliation = null;
       statements.schemaMayHaveChanged();
       try {
@@ -73,10 +99,50 @@ final class DefinitionRunner {
     return result;
   }
 
+  /** Runs an update that the leader has added to a client's DDL. */
+  void updateCatalog(String sql) throws SQLException {
+    connection.writer().checkTransaction();
+    if (WrittenTexts.isUpdate(sql)) {
+      WrittenTexts.update(connection.writer(), sql);
+    } else if (ensureCatalog()) {
+      ObjectTable.update(connection.writer().connection(), sql);
+      if (defaults != null && sql.equals(ObjectTable.PRUNE)) {
+        defaults.forgetDropped();
+      }
+    }
+  }
+
+  /** Gives the stored catalog one row for each object. Call after each list of statements. */
+  void reconcileCatalog() throws SQLException {
+    if (hasDefined && ensureCatalog()) {
+      ObjectTable.reconcile(connection.writer().connection());
+      if (defaults != null) {
+        defaults.grantOnNewObjects();
+      }
+    }
+  }
+
+  private void watchNewObjects() throws SQLException {
+    if (ensureCatalog() && connection.hasAgreedOn(FirstFormat.DEFAULT_PRIVILEGES)) {
+      defaults = DefaultPrivileges.watch(connection.writer().connection());
+    }
+  }
+
+  /**
+   * Creates the stored catalog if it is missing. Returns false in SQLite's mode, which has none.
+   */
+  private boolean ensureCatalog() throws SQLException {
+    connection.writer().checkTransaction();
+    boolean isStandard = SqlMode.isStandard(connection.writer().connection());
+    if (isStandard) {
+      ObjectTable.create(connection.writer());
+    }
+    return isStandard;
+  }
+
   private StatementResult defineFeed(String sql, StatementRunner.Run run)
       throws SQLException, StatementException {
-    ScriptContext script = run.script();
-    connection.writer().beginStatement(script.clockMillis(), script.seed(), script.nextStatement());
+    beginStatement(run.script());
     FeedStatement.parse(sql)
         .define(
             connection.writer().connection(), connection.hasAgreedOn(FirstFormat.FEED_MIGRATIONS));
@@ -84,11 +150,40 @@ final class DefinitionRunner {
     return StatementResult.ofCounts(0);
   }
 
+  /** Sets the clock and the seed for a definition that SQLite does not run itself. */
+  private void beginStatement(ScriptContext script) {
+    connection.writer().beginStatement(script.clock(), script.seed(), script.nextStatement());
+  }
+
+  /** Runs a definition, and then creates and drops the postings of inverted indexes to match. */
+  private StatementResult defineWithPostings(StatementCommand statement, StatementRunner.Run run)
+      throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
+    if (!connection.hasAgreedOn(FirstFormat.INVERTED_INDEXES)) {
+      return define(statement, run);
+    }
+    String sql = statement.call().sql();
+    List<InvertedIndex> renamed = connection.invertedIndexes().beforeDefinition(sql);
+    StatementResult result = define(statement, run);
+    if (connection.invertedIndexes().afterDefinition(sql, renamed)) {
+      statements.schemaMayHaveChanged();
+    }
+    return result;
+  }
+
   private StatementResult define(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementException, StatementRefused, RowidCheckNeeded {
     String sql = statement.call().sql();
-    if (IndexGuard.isStale(sql, connection.writer().connection())) {
+    if (IndexGuard.isStale(sql, connection.writer().connection())
+        || (connection.hasAgreedOn(FirstFormat.ROLES)
+            && RoleList.isStale(sql, connection.writer().connection()))) {
       throw SchemaGuard.stale();
+    }
+    if (connection.indexBuilds().adopt(sql)) {
+      run.advance();
+      // Feeds record the new index with this statement's time and transaction.
+      beginStatement(run.script());
+      statements.schemaMayHaveChanged();
+      return StatementResult.ofCounts(0);
     }
     run.script().hasTemporaryObjects |= TemporaryObjects.createsMarker(sql);
     if (AccessTable.mustRemove(sql)) {
@@ -173,6 +268,8 @@ final class DefinitionRunner {
 
   /** Forgets an unfinished definition. Call after each list of statements, also a failed one. */
   void reset() {
+    hasDefined = false;
+    defaults = null;
     reconciliation = null;
   }
 }

@@ -19,11 +19,12 @@ import java.util.TreeMap;
  */
 final class EventQueue implements RowEvents.Listener, AutoCloseable {
 
-  /** A changed row, as the arguments of the routines that it fires. */
+  /** A changed row or a statement, as the arguments of the routines that it fires. */
   record Event(Op.Reaction reaction, Object[] arguments) {}
 
   private final List<Op.Reaction> reactions;
   private final ProgramMemory memory;
+  private final StatementEvents statements;
   private final TreeMap<Integer, WireWriter> byDepth = new TreeMap<>();
 
   /** How many deletions of each table that refers to itself wait for their cascade. */
@@ -36,6 +37,12 @@ final class EventQueue implements RowEvents.Listener, AutoCloseable {
   EventQueue(List<Op.Reaction> reactions, ProgramMemory memory) {
     this.reactions = reactions;
     this.memory = memory;
+    this.statements = new StatementEvents(reactions);
+  }
+
+  @Override
+  public void cascading(String table, String operation) {
+    statements.cascading(table, operation);
   }
 
   @Override
@@ -51,7 +58,12 @@ final class EventQueue implements RowEvents.Listener, AutoCloseable {
     }
     for (int i = 0; i < reactions.size(); i++) {
       Op.Reaction reaction = reactions.get(i);
-      if (reaction.table().equals(table) && reaction.operation().equals(operation)) {
+      if (reaction.moment() == Op.Moment.AFTER_ROW
+          && reaction.table().equals(table)
+          && reaction.operation().equals(operation)) {
+        if (!hasOverflowed) {
+          take(statements.changed(table, operation, values));
+        }
         if (!reaction.routines().isEmpty() && !hasOverflowed) {
           add(reaction.level() + recursion, i, values);
         }
@@ -69,15 +81,33 @@ final class EventQueue implements RowEvents.Listener, AutoCloseable {
       out.writeVarLong(reaction);
       out.writeVarLong(values.size());
       values.forEach(value -> Values.write(out, value));
-      bytes += out.size() - before;
-      memory.take(out.size() - before);
-    } catch (ProtocolException | StatementRefused tooLarge) {
+      take(out.size() - before);
+    } catch (ProtocolException tooLarge) {
+      hasOverflowed = true;
+    }
+  }
+
+  private void take(long more) {
+    try {
+      bytes += more;
+      memory.take(more);
+    } catch (StatementRefused tooLarge) {
       // This runs inside SQLite, which would turn an exception into an error that handlers catch.
       hasOverflowed = true;
     }
   }
 
-  /** Returns the next event, or null after the last. */
+  /** Returns the next event that precedes the write, or null. */
+  Event nextBeforeWrite() {
+    return statementBefore(-1);
+  }
+
+  private Event statementBefore(int depth) {
+    StatementEvents.Pending due = statements.nextBefore(depth);
+    return due == null ? null : new Event(due.reaction, due.arguments());
+  }
+
+  /** Returns the next event that follows the write, or null after the last. */
   Event next() throws StatementRefused {
     if (hasOverflowed) {
       throw new StatementRefused(
@@ -85,8 +115,9 @@ final class EventQueue implements RowEvents.Listener, AutoCloseable {
           "too many changed rows wait for their AFTER triggers: change fewer rows at once");
     }
     if (current == null || current.remaining() == 0) {
-      if (byDepth.isEmpty()) {
-        return null;
+      Event statement = statementBefore(byDepth.isEmpty() ? Integer.MAX_VALUE : byDepth.firstKey());
+      if (statement != null || byDepth.isEmpty()) {
+        return statement;
       }
       WireWriter events = byDepth.pollFirstEntry().getValue();
       current = new WireReader(events.buffer(), 0, events.size());

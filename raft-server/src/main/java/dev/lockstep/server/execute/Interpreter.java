@@ -31,7 +31,11 @@ final class Interpreter {
   private final StatementRunner.Run run;
   private final Fuel fuel;
   private final AfterTriggers triggers;
+  private final DeferredTriggers deferred;
   private final ProgramMemory memory;
+
+  /** How many calls of each routine are open. */
+  private final int[] openCalls;
 
   /** The client's values, followed by the leader's hidden ones. */
   private Object[] bound;
@@ -52,9 +56,11 @@ final class Interpreter {
     this.statements = statements;
     this.connection = connection;
     this.run = run;
+    this.openCalls = new int[program.routines().size()];
     this.memory = new ProgramMemory(run.script().memoryWatcher());
     this.fuel = run.script().fuel();
     this.triggers = new AfterTriggers(rowEvents, statements, run.script(), memory, this::invoke);
+    this.deferred = new DeferredTriggers(rowEvents, run.script(), this::invoke);
   }
 
   /** Returns the program's rows, if it has columns, and one update count. */
@@ -91,6 +97,7 @@ final class Interpreter {
       throw CallFrame.malformed();
     }
     frame = called;
+    openCalls[routine]++;
     try {
       for (int i = 0; i < arguments.length; i++) {
         frame.set(i, arguments[i]);
@@ -99,6 +106,7 @@ final class Interpreter {
       return called;
     } finally {
       called.release();
+      openCalls[routine]--;
       frame = called.caller;
     }
   }
@@ -159,6 +167,10 @@ final class Interpreter {
       Object[] row = frame.values(op.values());
       fuel.useBytes(RowEncoder.bytesOf(row));
       frame.emit(row);
+    } else if (any instanceof Op.CountCalls op) {
+      frame.set(op.into(), op.routines().stream().mapToLong(each -> openCalls[each]).sum());
+    } else if (any instanceof Op.OnDeferred op) {
+      deferred.execute(op, frame);
     } else if (any instanceof Op.Raise op) {
       raise(op);
     } else if (any instanceof Op.Try op) {

@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  * values.
  */
 public final class ScriptContext {
-  private final long clockMillis;
+  private final long clock;
   private final long seed;
   private final SessionValues valuesBefore;
   private int statementsRun;
@@ -38,6 +38,9 @@ public final class ScriptContext {
   /** Whether a statement may have created a temporary table or view. */
   boolean hasTemporaryObjects;
 
+  /** Whether a program may have queued a trigger event for the commit. */
+  boolean mayHaveDeferred;
+
   /** Whether the requests of a commit are being run again, whose errors no client will see. */
   boolean isReplay;
 
@@ -55,8 +58,8 @@ public final class ScriptContext {
   /** Null unless the leader wants to lock what a program touches. */
   private PartObserver observer;
 
-  public ScriptContext(long clockMillis, long seed, SessionValues values) {
-    this.clockMillis = clockMillis;
+  public ScriptContext(long clock, long seed, SessionValues values) {
+    this.clock = clock;
     this.seed = seed;
     this.valuesBefore = values;
     this.values = values;
@@ -67,7 +70,7 @@ public final class ScriptContext {
    * count or session values.
    */
   public ScriptContext aside() {
-    ScriptContext aside = new ScriptContext(clockMillis, seed, values);
+    ScriptContext aside = new ScriptContext(clock, seed, values);
     aside.statementsRun = statementsRun;
     return aside;
   }
@@ -97,8 +100,8 @@ public final class ScriptContext {
     return observer;
   }
 
-  long clockMillis() {
-    return clockMillis;
+  long clock() {
+    return clock;
   }
 
   long seed() {

@@ -20,7 +20,6 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
-import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +57,9 @@ public final class ScriptRunner {
    * values than were reserved for it. Null stands for all sequences.
    */
   private Predicate<String> nextMayTake;
+
+  /** Whether the running write has no savepoint, because its failure ends the whole attempt. */
+  private boolean omitsSavepoint;
 
   public ScriptRunner(StateConnection connection, DiskSpace room) {
     this.connection = connection;
@@ -131,7 +133,10 @@ public final class ScriptRunner {
           "savepoint names with sqlite_lockstep_ are reserved");
     }
     boolean savepoint =
-        !alone || list.get(0).isProgram() || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
+        !omitsSavepoint
+            && (!alone
+                || list.get(0).isProgram()
+                || (kind != Kind.SAVEPOINT && kind != Kind.QUERY));
     long before = connection.writer().operations();
     try {
       return run(list, script, savepoint, resultBytesMax, mayTake, /* commits= */ false);
@@ -189,11 +194,14 @@ public final class ScriptRunner {
    * Re-executes a transaction's requests in order, until a result differs from the one that the
    * client originally saw.
    *
+   * @param withSavepoints false if the caller will undo everything after a difference, and then
+   *     call again with true. A write that fails then counts as a difference, even if it should
+   *     fail
    * @return the index of the request whose result differs, or -1 if all results match
    * @throws TransactionAbortedException with a serialization failure if a request aborts the SQLite
    *     transaction, which its original execution cannot have done
    */
-  public int firstDifference(List<Step> steps, ScriptContext script)
+  public int firstDifference(List<Step> steps, ScriptContext script, boolean withSavepoints)
       throws TransactionAbortedException, Interrupted {
     for (int i = 0; i < steps.size(); i++) {
       if (connection.writer().isStopRequested()) {
@@ -201,6 +209,7 @@ public final class ScriptRunner {
       }
       Step step = steps.get(i);
       script.isReplay = true;
+      omitsSavepoint = !withSavepoints && isPlainWrite(step.statements());
       try {
         Digest found = digestOf(runStep(step.statements(), script));
         if (!found.equals(step.seen())) {
@@ -208,12 +217,20 @@ public final class ScriptRunner {
           return i;
         }
       } catch (TransactionAbortedException e) {
+        if (omitsSavepoint) {
+          return i;
+        }
         throw new TransactionAbortedException(ScriptFailures.changed(i));
       } finally {
         script.isReplay = false;
+        omitsSavepoint = false;
       }
     }
     return -1;
+  }
+
+  private static boolean isPlainWrite(List<StatementCommand> step) {
+    return step.size() == 1 && step.get(0).kind() == Kind.CHANGE && !step.get(0).isProgram();
   }
 
   /**
@@ -241,10 +258,17 @@ public final class ScriptRunner {
     if (script.drops() != null) {
       script.drops().checkRebuilds();
     }
+    if (script.mayHaveDeferred && !connection.rowEvents().deferred().isEmpty()) {
+      throw new StatementRefused(
+          SqlState.INTERNAL_ERROR.code(), "the deferred triggers have not fired");
+    }
     if (script.hasTemporaryObjects) {
       connection.writer().checkTransaction();
       connection.defining();
       TemporaryObjects.dropAll(connection.writer());
+      if (connection.hasAgreedOn(FirstFormat.INVERTED_INDEXES)) {
+        connection.invertedIndexes().reconcile();
+      }
       statements.schemaMayHaveChanged();
     }
   }
@@ -335,6 +359,7 @@ public final class ScriptRunner {
     try {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
+      definitions.reconcileCatalog();
       if (commits) {
         beforeCommit(script);
       }
@@ -360,7 +385,10 @@ public final class ScriptRunner {
       return failed;
     } catch (RowidCheckNeeded doubt) {
       script.setValues(before);
-      if (!isUndone(savepoint, run)) {
+      if (omitsSavepoint) {
+        // The failure may only look like a full disk. The attempt with savepoints will tell.
+        throw new TransactionAbortedException(ScriptFailures.changed(0));
+      } else if (!isUndone(savepoint, run)) {
         throw new TransactionAbortedException(failures.failed(doubt.failure(), list, run));
       }
       throw doubt;
@@ -402,9 +430,8 @@ public final class ScriptRunner {
         defines = !defines;
         definitions.reportRowEvents(!defines);
       }
-      if (statement.updatesWrittenTexts()) {
-        connection.writer().checkTransaction();
-        WrittenTexts.update(connection.writer(), statement.call().sql());
+      if (statement.updatesCatalog()) {
+        definitions.updateCatalog(statement.call().sql());
       } else {
         results.add(run(statement, run));
       }
@@ -463,7 +490,9 @@ public final class ScriptRunner {
    */
   private boolean isUndone(boolean savepoint, StatementRunner.Run run) throws SQLException {
     connection.writer().checkTransaction();
-    if (savepoint) {
+    if (omitsSavepoint) {
+      return false;
+    } else if (savepoint) {
       boolean undone = connection.rollbackToSavepoint();
       if (connection.isBeingDefined()) {
         statements.schemaMayHaveChanged();

@@ -417,6 +417,7 @@ public final class StatementRunner {
       connection.checkTransaction();
       connection.countOperations(true);
       connection.deferCaptureErrors(command.kind() == Kind.CHANGE);
+      connection.setSql(command.call().sql());
       try {
         execute(command.call().sql(), statement, parameters, returned);
         InvalidValueException refusal = connection.captureError();
@@ -435,6 +436,7 @@ public final class StatementRunner {
         }
         throw cause;
       } finally {
+        connection.setSql("");
         connection.deferCaptureErrors(false);
         connection.countOperations(false);
       }
@@ -470,7 +472,7 @@ public final class StatementRunner {
   /** Sets the clock and the random numbers to the beginning of the current statement. */
   private void rewind(Run run) {
     ScriptContext script = run.script;
-    connection.beginStatement(script.clockMillis(), script.seed(), script.statementsRun() - 1);
+    connection.beginStatement(script.clock(), script.seed(), script.statementsRun() - 1);
     if (run.isPart()) {
       connection.beginPart(run.part);
     }

@@ -52,12 +52,14 @@ public record ClusterReport(
     }
   }
 
-  /** Creates a report without the members of further databases. */
+  /** Creates a report without the members of additional databases. */
   public ClusterReport(List<MemberStatus> members) {
     this(new DatabaseReport(members), Map.of(), List.of());
   }
 
-  /** Asks the members, and then those that have answered about their further databases. Blocks. */
+  /**
+   * Asks the members, and then those that have answered about their additional databases. Blocks.
+   */
   public static ClusterReport collect(Asker asker, List<Topology.Member> members) {
     return collect(asker, asker.askAll("", members), members);
   }
@@ -67,7 +69,7 @@ public record ClusterReport(
       Asker asker, List<MemberStatus> answers, List<Topology.Member> members) {
     ClusterReport first = new ClusterReport(answers);
     Map<String, List<CompletableFuture<MemberStatus>>> asked = new TreeMap<>();
-    for (FurtherDatabase database : first.catalog()) {
+    for (AdditionalDatabase database : first.catalog()) {
       asked.put(
           database.name(),
           members.stream()
@@ -101,12 +103,12 @@ public record ClusterReport(
     return DatabaseSummary.ofStatuses(statuses());
   }
 
-  List<FurtherDatabase> catalog() {
+  List<AdditionalDatabase> catalog() {
     Survey survey = DatabaseSummary.surveyOf(statuses());
     return otherDatabases().stream()
         .map(
             summary ->
-                new FurtherDatabase(
+                new AdditionalDatabase(
                     summary,
                     survey,
                     further.getOrDefault(summary.name(), new DatabaseReport(List.of()))))
@@ -121,7 +123,9 @@ public record ClusterReport(
   public List<Quorum> quorums() {
     return Stream.concat(
             Stream.of(main.quorum()),
-            catalog().stream().filter(FurtherDatabase::isCreated).map(FurtherDatabase::quorum))
+            catalog().stream()
+                .filter(AdditionalDatabase::isCreated)
+                .map(AdditionalDatabase::quorum))
         .toList();
   }
 
@@ -141,7 +145,7 @@ public record ClusterReport(
     PlacementProblems.find(this, list);
     CopyProblems.find(main, scope);
     CopyProblems.lastResort(main, scope);
-    for (FurtherDatabase database : catalog()) {
+    for (AdditionalDatabase database : catalog()) {
       CopyProblems.find(database.report(), list.of(database.name(), false));
       if (database.isAskedInFull()) {
         CopyProblems.lastResort(database.report(), list.of(database.name(), false));

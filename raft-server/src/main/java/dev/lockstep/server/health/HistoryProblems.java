@@ -108,7 +108,7 @@ final class HistoryProblems {
     return nodes;
   }
 
-  /** Returns the nodes by history, for each further database that has several histories. */
+  /** Returns the nodes by history, for each additional database that has several histories. */
   private static Map<String, Map<String, List<String>>> historiesOfFurther(
       List<MemberStatus> members) {
     Map<String, Map<String, List<String>>> byId = new TreeMap<>();

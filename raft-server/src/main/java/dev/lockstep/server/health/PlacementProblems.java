@@ -31,7 +31,7 @@ final class PlacementProblems {
     List<NodeReport> nodes =
         answering.stream().map(member -> NodeReport.ofStatus(member.values())).toList();
     nodes.forEach(node -> reported(node, NodeReport.FIRST, list.of(report.main().name(), true)));
-    for (FurtherDatabase database : report.catalog()) {
+    for (AdditionalDatabase database : report.catalog()) {
       ProblemList.Scope scope = list.of(database.name(), false);
       String id = database.summary().id();
       nodes.forEach(node -> reported(node, id, scope));
@@ -104,7 +104,7 @@ final class PlacementProblems {
     }
   }
 
-  private static void leader(FurtherDatabase database, ProblemList list) {
+  private static void leader(AdditionalDatabase database, ProblemList list) {
     if (database.leader().isPresent()) {
       return;
     }
@@ -128,7 +128,7 @@ final class PlacementProblems {
                 ClusterProblems.AWAIT_ELECTION));
   }
 
-  private static void missing(FurtherDatabase database, String node, ProblemList.Scope scope) {
+  private static void missing(AdditionalDatabase database, String node, ProblemList.Scope scope) {
     Quorum quorum = database.quorum();
     boolean lost =
         quorum.wanted().contains(node)

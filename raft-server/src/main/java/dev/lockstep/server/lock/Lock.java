@@ -6,13 +6,14 @@ import dev.lockstep.sql.facts.rows.KeyRange;
  * A lock on a set of rows, which {@code range} describes.
  *
  * @param rowKey the key of the locked row if the mode is {@link LockMode#ROW}. Otherwise null, or
- *     the mark of a {@link #newKey}
+ *     the mark of a {@link #newKey} or {@link #newPeriod}
  */
 public record Lock(LockMode mode, KeyRange range, Object rowKey) {
   /** The identity of a row that is locked in mode {@link LockMode#ROW}. */
   record Row(String table, Object key) {}
 
   private static final Object NEW_KEY = new Object();
+  private static final Object NEW_PERIOD = new Object();
 
   public Lock(LockMode mode, KeyRange range) {
     this(mode, range, null);
@@ -21,6 +22,16 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
   /** Returns the lock on a value of a unique key that no committed row may have yet. */
   public static Lock newKey(KeyRange key) {
     return new Lock(LockMode.CHANGED_ROW, key, NEW_KEY);
+  }
+
+  /** Returns the lock on the range that a new row takes under an exclusion constraint. */
+  public static Lock newPeriod(KeyRange period) {
+    return new Lock(LockMode.CHANGED_ROW, period, NEW_PERIOD);
+  }
+
+  /** Whether this lock stands for changed rows that are not known one by one. */
+  boolean isOnManyRows() {
+    return mode == LockMode.CHANGED_ROW && !range.isOneRow() && !NEW_PERIOD.equals(rowKey);
   }
 
   public boolean isNewKey() {

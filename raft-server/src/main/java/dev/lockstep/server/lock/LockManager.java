@@ -104,9 +104,15 @@ public final class LockManager {
   }
 
   private LockRequest acquire(LockOwner owner, List<Lock> locks, boolean onlyQueues) {
+    if (owner.closed) {
+      return null;
+    } else if (!mayQueue(owner) && areFree(owner, locks)) {
+      grantAtOnce(owner, locks);
+      return null;
+    }
     List<Lock> missing = new ArrayList<>(new LinkedHashSet<>(locks));
     missing.removeIf(owner.locks::contains);
-    if (missing.isEmpty() || owner.closed) {
+    if (missing.isEmpty()) {
       return null;
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
@@ -135,6 +141,28 @@ public final class LockManager {
     examine(request);
     settle();
     return request.outcome().getNow(null) == Outcome.GRANTED ? null : request;
+  }
+
+  /** Whether the queue can matter to a new request. Transactions pass all parked requests. */
+  private boolean mayQueue(LockOwner owner) {
+    for (LockRequest request : queue) {
+      if (request.owner == owner
+          || !request.isParked()
+          || owner.role == LockOwner.Role.AUTOCOMMIT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether no lock of another owner conflicts with these. */
+  private boolean areFree(LockOwner owner, List<Lock> locks) {
+    for (Lock lock : locks) {
+      if (table.conflict(owner, lock, other -> true) != null) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -252,6 +280,7 @@ public final class LockManager {
         table.add(owner, row);
         owner.unused.remove(row);
       }
+      owner.hasUnusedRows &= !owner.unused.isEmpty();
     }
   }
 
@@ -492,10 +521,7 @@ public final class LockManager {
 
   private Conflict conflictOf(LockRequest request, Lock lock) {
     // Younger owners may write other rows of a range all the time, which would starve the request.
-    boolean onlyOlder =
-        lock.mode() == LockMode.CHANGED_ROW
-            && !lock.range().isOneRow()
-            && request.owner.role != LockOwner.Role.BYPASS;
+    boolean onlyOlder = lock.isOnManyRows() && request.owner.role != LockOwner.Role.BYPASS;
     return table.conflict(
         request.owner,
         lock,

@@ -1,8 +1,11 @@
 package dev.lockstep.server.namedlock;
 
+import dev.lockstep.protocol.Advisory;
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.command.ExecuteCommand;
@@ -46,6 +49,9 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
 
   private final ViewGuard views;
 
+  /** Whether a deadlock may end a wait for an advisory lock. */
+  private final boolean mayBeVictim;
+
   private final long begun = System.nanoTime();
 
   /**
@@ -65,6 +71,9 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
   /** Whether the lock timeout has expired, which makes the next attempt the last. */
   private boolean last;
 
+  /** Whether the request is the victim of a deadlock, and fails if it finds the lock busy again. */
+  private volatile boolean isVictim;
+
   private Future<?> deadline;
 
   public NamedLockRequest(
@@ -74,8 +83,10 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
       Request request,
       PendingWrite.Proposer refusals,
       ViewGuard views,
+      boolean mayBeVictim,
       Function<Boolean, ExecuteCommand> command) {
     this.views = views;
+    this.mayBeVictim = mayBeVictim;
     this.database = database;
     this.proposals = proposals;
     this.waits = waits;
@@ -125,6 +136,21 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
     return proposals.propose(request, entry, this);
   }
 
+  SessionId session() {
+    return ((Execute) request.message()).session();
+  }
+
+  /** A request that is cancelled as it enters a queue stays there until its turn. */
+  boolean isUnanswered() {
+    return request.given() == null;
+  }
+
+  /** Makes a last attempt for a request that has left its queue as the victim of a deadlock. */
+  void deadlocked() {
+    isVictim = true;
+    tryAgain();
+  }
+
   @Override
   public ServerMessage ended(ServerMessage answer) {
     over();
@@ -144,7 +170,8 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
    */
   @Override
   public void returned(Request tried, CommandResult why) {
-    Failure refusal = why instanceof LockBusy ? null : refusalOfUnappliedAttempt();
+    Failure refusal =
+        why instanceof LockBusy taken ? refusalOfWait(taken) : refusalOfUnappliedAttempt();
     if (refusal != null) {
       notDone(tried, refusal);
       return;
@@ -172,10 +199,24 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
     if (first) {
       waits.add(busy.name(), this);
       endAfter(busy.waitMillis());
+      if (mayBeVictim && busy.name().startsWith(Advisory.PREFIX)) {
+        waits.watchForDeadlock(busy.name(), this);
+      }
     }
     if (next) {
       tryAgain();
     }
+  }
+
+  /** Returns null if the request may go on waiting. */
+  private Failure refusalOfWait(LockBusy busy) {
+    return isVictim
+        ? Failures.statement(
+            SqlState.DEADLOCK_DETECTED,
+            "deadlock detected: the holder of the lock "
+                + busy.name()
+                + " waits for this session, directly or through others")
+        : null;
   }
 
   /**

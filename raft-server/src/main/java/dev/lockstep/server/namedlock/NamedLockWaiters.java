@@ -1,5 +1,6 @@
 package dev.lockstep.server.namedlock;
 
+import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ReplicaListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * FIFO queues of the requests that wait for named locks. The head of a queue retries when the lock
@@ -22,11 +24,21 @@ public final class NamedLockWaiters implements ReplicaListener {
    */
   private static final long PERIOD_MILLIS = 250;
 
+  /** How long a request waits before the search for a deadlock, as in PostgreSQL. */
+  private static final long DEADLOCK_MILLIS = 1_000;
+
   private final ScheduledThreadPoolExecutor timer;
+  private final Function<String, SessionId> holders;
   private final Map<String, Deque<NamedLockRequest>> queues = new HashMap<>();
 
-  public NamedLockWaiters(ScheduledThreadPoolExecutor timer) {
+  /**
+   * Creates the queues.
+   *
+   * @param holders gives the session that holds a lock, or null
+   */
+  public NamedLockWaiters(ScheduledThreadPoolExecutor timer, Function<String, SessionId> holders) {
     this.timer = timer;
+    this.holders = holders;
   }
 
   /** Appends the request to the queue for the named lock. */
@@ -47,6 +59,46 @@ public final class NamedLockWaiters implements ReplicaListener {
       if (queue != null && queue.remove(request) && queue.isEmpty()) {
         queues.remove(name);
       }
+    }
+  }
+
+  /**
+   * Schedules a search for a cycle of waiting sessions that a request is part of. One search is
+   * enough, because only a new waiter can close a cycle.
+   */
+  void watchForDeadlock(String name, NamedLockRequest request) {
+    later(
+        () -> {
+          if (removeIfDeadlocked(name, request)) {
+            request.deadlocked();
+          }
+        },
+        DEADLOCK_MILLIS);
+  }
+
+  /** The victim leaves its queue at once, so that the cycle has no second one. */
+  private boolean removeIfDeadlocked(String name, NamedLockRequest request) {
+    synchronized (queues) {
+      if (!queues.containsKey(name) || !queues.get(name).contains(request)) {
+        return false;
+      }
+      Map<SessionId, String> awaited = new HashMap<>();
+      queues.forEach(
+          (lock, queue) ->
+              queue.stream()
+                  .filter(NamedLockRequest::isUnanswered)
+                  .forEach(each -> awaited.put(each.session(), lock)));
+      awaited.remove(request.session());
+      SessionId holder = holders.apply(name);
+      // Each edge is followed once, since the path may lead into a cycle of other sessions.
+      while (awaited.containsKey(holder)) {
+        holder = holders.apply(awaited.remove(holder));
+      }
+      if (!request.session().equals(holder)) {
+        return false;
+      }
+      remove(name, request);
+      return true;
     }
   }
 

@@ -31,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -80,7 +79,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Received buffers that have not been parsed yet. This class must release them. */
   private final Deque<ByteBuf> arrived = new ArrayDeque<>();
 
-  private final Lock lock = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
 
   private ChannelHandlerContext context;
   private StalledClientDetector watch;
@@ -99,6 +98,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
    * was sent.
    */
   private ServerPush.FeedMoved announced;
+
+  /** Runs when {@link #lock} is released; may be null. */
+  private Runnable handOff;
 
   private int openRequests;
   private boolean reading;
@@ -172,7 +174,31 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     try {
       task.run();
     } finally {
-      lock.unlock();
+      unlock();
+    }
+  }
+
+  /**
+   * Waits for the release of {@link #lock}. A worker that is woken earlier often displaces the
+   * event loop from its processor, finds the lock taken, and so cannot answer directly.
+   */
+  @Override
+  public void handOff(Runnable task) {
+    if (lock.isHeldByCurrentThread() && handOff == null) {
+      handOff = task;
+    } else {
+      task.run();
+    }
+  }
+
+  private void unlock() {
+    Runnable due = lock.getHoldCount() == 1 ? handOff : null;
+    if (due != null) {
+      handOff = null;
+    }
+    lock.unlock();
+    if (due != null) {
+      due.run();
     }
   }
 
@@ -201,7 +227,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     } finally {
       // Unlock before sending. The client's next request can arrive before this thread runs again,
       // and the event loop would then block on the lock.
-      lock.unlock();
+      unlock();
       if (frame != null) {
         output.sendDirectly(frame);
       }

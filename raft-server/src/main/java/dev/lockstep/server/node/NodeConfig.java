@@ -5,6 +5,8 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.sql.catalog.Collations;
+import dev.lockstep.sql.runtime.value.Collation;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,6 +44,7 @@ import java.util.regex.Pattern;
  * @param readLease whether a leader with a valid lease serves linearizable reads without contacting
  *     followers
  * @param standardMode whether a database without tables is switched to the standard SQL mode
+ * @param collation the name of the default collation that it gets with that switch
  */
 public record NodeConfig(
     String cluster,
@@ -61,8 +64,10 @@ public record NodeConfig(
     int formatMax,
     String nodeBind,
     boolean readLease,
-    boolean standardMode) {
+    boolean standardMode,
+    String collation) {
   public static final String DEFAULT_DATABASE = "shop";
+  public static final String DEFAULT_COLLATION = "C";
 
   /** The subdirectory that has a data directory for each additional database, named by its id. */
   public static final String DATABASES_DIRECTORY = "node.databases";
@@ -84,6 +89,7 @@ public record NodeConfig(
     checkName("node", node);
     checkName("database", database);
     checkMembers(members);
+    checkCollation(collation, standardMode);
     if (!nodeBind.isEmpty()) {
       listener(nodeBind, 0);
     }
@@ -105,6 +111,48 @@ public record NodeConfig(
               + ELECTION_TIMEOUT_MILLIS_MAX
               + " are allowed");
     }
+  }
+
+  /** Creates a configuration for a database whose texts sort by code point. */
+  public NodeConfig(
+      String cluster,
+      String node,
+      List<Member> members,
+      Origin origin,
+      Path dataDirectory,
+      String database,
+      String bindHost,
+      int electionTimeoutMillis,
+      SnapshotRules snapshots,
+      NodeLimits limits,
+      CheckOptions checks,
+      TransactionOptions transactions,
+      NodeSecurity security,
+      ArchiveOptions archive,
+      int formatMax,
+      String nodeBind,
+      boolean readLease,
+      boolean standardMode) {
+    this(
+        cluster,
+        node,
+        members,
+        origin,
+        dataDirectory,
+        database,
+        bindHost,
+        electionTimeoutMillis,
+        snapshots,
+        limits,
+        checks,
+        transactions,
+        security,
+        archive,
+        formatMax,
+        nodeBind,
+        readLease,
+        standardMode,
+        DEFAULT_COLLATION);
   }
 
   /** Creates a configuration that leaves the SQL mode as it is. */
@@ -229,6 +277,27 @@ public record NodeConfig(
     return changed(copy -> copy.standardMode = newStandardMode);
   }
 
+  /** Call this after {@link #withStandardMode}, which any collation but {@code C} needs. */
+  public NodeConfig withCollation(String newCollation) {
+    return changed(copy -> copy.collation = newCollation);
+  }
+
+  /** Throws {@link IllegalArgumentException} unless a new database can have this collation. */
+  public static void checkCollation(String name, boolean standardMode) {
+    if (name.equals(DEFAULT_COLLATION)) {
+      return;
+    }
+    Collation collation = Collations.builtIn(name);
+    if (collation == null || !collation.isIcu()) {
+      throw new IllegalArgumentException(
+          "there is no collation "
+              + name
+              + "; choose C, und-x-icu, or that of a language, such as de-x-icu");
+    } else if (!standardMode) {
+      throw new IllegalArgumentException("the collation " + name + " needs the standard SQL mode");
+    }
+  }
+
   /**
    * Derives the configuration with which this node runs an additional database.
    *
@@ -246,6 +315,7 @@ public record NodeConfig(
           copy.members = group;
           copy.origin = newOrigin;
           copy.standardMode = false;
+          copy.collation = DEFAULT_COLLATION;
         });
   }
 
@@ -283,7 +353,8 @@ public record NodeConfig(
         copy.formatMax,
         copy.nodeBind,
         copy.readLease,
-        copy.standardMode);
+        copy.standardMode,
+        copy.collation);
   }
 
   /** A mutable copy of the settings, from which a new configuration is built and validated. */
@@ -304,6 +375,7 @@ public record NodeConfig(
     private String nodeBind = NodeConfig.this.nodeBind;
     private boolean readLease = NodeConfig.this.readLease;
     private boolean standardMode = NodeConfig.this.standardMode;
+    private String collation = NodeConfig.this.collation;
   }
 
   /** Returns the bind address for connections from other nodes. */

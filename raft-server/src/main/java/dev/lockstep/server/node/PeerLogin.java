@@ -26,6 +26,10 @@ public record PeerLogin(
     this(user, password, sockets, "", "");
   }
 
+  public PeerLogin with(Secret other) {
+    return new PeerLogin(user, other, sockets, database, databaseId);
+  }
+
   /** Returns the same credentials for another database. */
   public PeerLogin in(String name) {
     return in(name, "");

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.protocol.scram.ScramPassword;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -32,6 +33,18 @@ public record Secret(String text) {
     } catch (java.io.UncheckedIOException e) {
       throw new IOException(file + " is not a text in UTF-8", e);
     }
+  }
+
+  /**
+   * Reads the password of a new user as {@link #read} does, but without a byte order mark. A
+   * cluster's secret keeps the mark, since nodes of all versions must read it alike.
+   */
+  public static Secret readNewPassword(Path file) throws IOException {
+    String password = ScramPassword.withoutMark(read(file).text);
+    if (password.isBlank()) {
+      throw new IOException(file + ": its first line must be a password");
+    }
+    return new Secret(password);
   }
 
   @Override

@@ -37,7 +37,14 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
     } else if (choice.catalog().live().size() >= DATABASES_MAX) {
       throw Refusal.of(
           SqlState.INSUFFICIENT_RESOURCES,
-          "a cluster holds at most " + DATABASES_MAX + " further databases");
+          "a cluster holds at most " + DATABASES_MAX + " additional databases");
+    }
+    boolean isStandard =
+        create.sqlMode() == null ? standardMode : create.sqlMode().equals("standard");
+    if (create.collation().isIcu() && (!isStandard || create.upload() != null)) {
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "ICU_LOCALE needs an empty database with sql_mode = standard");
     }
     checkNoUnlistedCopy(name);
     choice.check(id, create.nodes(), List.of());
@@ -49,8 +56,9 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
             founder,
             choice.survey().of(founder).orElseThrow().start(),
             pinned,
-            create.sqlMode() == null ? standardMode : create.sqlMode().equals("standard"),
-            create.upload() == null ? "" : create.upload().substring(founder.length() + 1));
+            isStandard,
+            create.upload() == null ? "" : create.upload().substring(founder.length() + 1),
+            create.collation());
     return List.of(
         new DatabaseEntry(
             id,

@@ -173,7 +173,8 @@ public final class Coordinator {
       List<DatabaseEntry> again =
           new CatalogChanges("", choice.after(tombstone))
               .create(
-                  new DatabaseCommand.Create(false, entry.name(), List.of(), null, null),
+                  new DatabaseCommand.Create(
+                      false, entry.name(), List.of(), null, null, entry.origin().collation()),
                   newId.get(),
                   entry.origin().standardMode());
       return List.of(tombstone.get(0), again.get(0));

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a node says about its further databases. It travels in the status of the first database.
+ * What a node says about its additional databases. It travels in the status of the first database.
  *
  * @param start an id that changes whenever the node starts
  * @param copies by the database's id

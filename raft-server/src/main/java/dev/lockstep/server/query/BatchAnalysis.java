@@ -6,6 +6,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
@@ -50,8 +51,10 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
     List<Analysis> analyses = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {
       Analysis alone = analyzeAlone(calls.get(i), typed, i);
-      if (i + 1 < texts.size() && defines(alone)) {
-        analyses.addAll(analyzeTogether(texts, i));
+      if (i + 1 < texts.size() && alone.needsSteps()) {
+        throw refusal(Stepwise.needed(), i);
+      } else if (i + 1 < texts.size() && defines(alone)) {
+        analyses.addAll(analyzeTogether(texts, typed, i));
         break;
       }
       analyses.add(alone);
@@ -62,21 +65,21 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   private Analysis analyzeAlone(StatementCall call, TypedAnalysis typed, int number)
       throws RefusedException, SQLException, A, B {
     try {
-      return typed.<A, B>of(call, text -> analyzeText(text, number));
+      return typed.<A, B>of(call, text -> analyzeText(text, typed, number));
     } catch (StatementException e) {
       throw refusal(e, number);
     }
   }
 
-  private Analysis analyzeText(String text, int call)
+  private Analysis analyzeText(String text, TypedAnalysis typed, int call)
       throws StatementException, RefusedException, SQLException, A, B {
-    if (traits.analyzer().cached(text) == null) {
+    if (!typed.isCached(text)) {
       permissions.checkMayDefine(text, call);
     }
     return analyzer.analyze(List.of(text)).get(0);
   }
 
-  private List<Analysis> analyzeTogether(List<String> texts, int first)
+  private List<Analysis> analyzeTogether(List<String> texts, TypedAnalysis typed, int first)
       throws RefusedException, SQLException, A, B {
     for (int i = first; i < texts.size(); i++) {
       permissions.checkMayDefine(texts.get(i), i);
@@ -85,15 +88,18 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
       return analyzer.analyze(texts.subList(first, texts.size()));
     } catch (StatementException e) {
       int call = first + e.entry();
-      throw e.isGivenUp() ? refusal(e, call) : withProbe(refusal(e, call), texts.get(call), call);
+      throw e.isGivenUp()
+          ? refusal(e, call)
+          : withProbe(refusal(e, call), texts.get(call), typed, call);
     }
   }
 
   /** Adds the probe by which a commit certifies an error, if the call fails without the DDL too. */
-  private RefusedException withProbe(RefusedException refusal, String text, int call)
+  private RefusedException withProbe(
+      RefusedException refusal, String text, TypedAnalysis typed, int call)
       throws SQLException, A, B {
     try {
-      analyzeText(text, call);
+      analyzeText(text, typed, call);
       return refusal;
     } catch (StatementException e) {
       RefusedException alone = refusal(e, call);

@@ -1,5 +1,7 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.Advisory;
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
@@ -12,13 +14,18 @@ import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.value.SessionZone;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What a client's greeting means for its statements: its dialect, the first state of its session,
@@ -32,6 +39,9 @@ public final class ClientTraits {
   /** The session that results from the settings of a request. */
   private record Resolved(SessionSettings changed, SessionContext session) {}
 
+  /** The analyzer for one value of the search path, which is null if the session has the first. */
+  private record Translating(String searchPath, boolean isInUpgrade, StatementAnalyzer analyzer) {}
+
   private final ServedDatabase database;
   private final ClientDialect dialect;
 
@@ -43,8 +53,12 @@ public final class ClientTraits {
   /** Most requests have the settings of the one before. */
   private volatile Resolved latest;
 
+  private volatile Translating translating;
+
   /** Whether the client resends a statement after {@link SqlModes#SCHEMA_CHANGED}. */
   private final boolean resends;
+
+  private final boolean handlesDeadlocks;
 
   /**
    * @throws dev.lockstep.protocol.ProtocolException if the client's time zone or settings are
@@ -67,21 +81,97 @@ public final class ClientTraits {
             SessionSettings.ofProperties(hello.properties()).with(ofTheNode));
     this.latest = new Resolved(SessionSettings.NONE, first);
     this.resends = hello.versionMax() >= SqlModes.VERSION;
+    this.handlesDeadlocks = hello.versionMax() >= Advisory.DEADLOCK_VERSION;
   }
 
-  public static ClientDialect dialectOf(Hello hello) {
-    return Dialects.isPostgresql(hello.properties())
-        ? ClientDialect.POSTGRESQL
-        : ClientDialect.LOCKSTEP;
+  /** Whether the client rolls back its transaction if a wait for an advisory lock gets 40P01. */
+  public boolean handlesDeadlocks() {
+    return handlesDeadlocks;
+  }
+
+  /** Returns what decides the translation of a session's texts. */
+  private ClientOptions optionsOf(SessionSettings session) {
+    boolean realSchemas = "on".equals(session.get(SessionSettings.REAL_SCHEMAS));
+    String path = session.get(SessionSettings.SEARCH_PATH);
+    return new ClientOptions(
+            dialect,
+            realSchemas || path != null
+                ? SearchPath.parse(
+                    Objects.requireNonNullElse(path, SearchPath.DEFAULT),
+                    realSchemas ? session.get(SettingFunction.USER) : null)
+                : SearchPath.PUBLIC,
+            realSchemas,
+            "on".equals(session.get(SessionSettings.NUMERIC_OIDS)))
+        .withLiteralFloats("on".equals(session.get(SessionSettings.LITERAL_FLOATS)));
+  }
+
+  private static ClientDialect dialectOf(Hello hello) {
+    SessionSettings first = SessionSettings.ofProperties(hello.properties());
+    return ClientDialect.of(
+        Dialects.isPostgresql(hello.properties()),
+        "on".equals(first.get(SessionSettings.LONG_QUOTIENTS)));
   }
 
   public ClientDialect dialect() {
     return dialect;
   }
 
-  /** Returns the analyzer for the texts that this client sends. */
-  public StatementAnalyzer analyzer() {
-    return database.analyzer().in(dialect);
+  /** Only definitions depend on the time zone, so all zones share the translations of the rest. */
+  public StatementAnalyzer analyzer(Execute execute) {
+    SessionContext session = session(execute.settings());
+    String name = session.settings().get(SessionSettings.TIME_ZONE);
+    if (session.zone() != null
+        && name != null
+        && dialect.isPostgresql()
+        && execute.calls().stream().anyMatch(call -> mayDefine(call.sql()))
+        && database.replica().format() >= FirstFormat.ZONED_CHECKS) {
+      ZoneId zone = ZoneNames.zoneOf(name);
+      if (zone != null && !zone.normalized().equals(ZoneOffset.UTC)) {
+        return database.analyzer().in(optionsOf(session.settings()).with(zone));
+      }
+    }
+    return analyzer(execute.settings());
+  }
+
+  /**
+   * Finds every text that may define something, also within a block. Every request asks, and a
+   * regular expression would take longer than a query by key.
+   */
+  private static boolean mayDefine(String sql) {
+    for (int at = 0; at < sql.length(); at++) {
+      char letter = sql.charAt(at);
+      if (((letter == 'c' || letter == 'C') && isKeywordAt(sql, at, "CREATE"))
+          || ((letter == 'a' || letter == 'A') && isKeywordAt(sql, at, "ALTER"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isKeywordAt(String sql, int at, String keyword) {
+    int end = at + keyword.length();
+    return sql.regionMatches(true, at, keyword, 0, keyword.length())
+        && (end == sql.length()
+            || !(Character.isLetterOrDigit(sql.charAt(end)) || sql.charAt(end) == '_'));
+  }
+
+  /** Returns the analyzer for the texts of a request with these settings. */
+  public StatementAnalyzer analyzer(SessionSettings changed) {
+    String path = changed.get(SessionSettings.SEARCH_PATH);
+    Translating known = translating;
+    boolean isInUpgrade = database.replica().format() < FirstFormat.LONG_DECIMALS;
+    if (known == null
+        || !Objects.equals(path, known.searchPath())
+        || known.isInUpgrade() != isInUpgrade) {
+      SessionSettings session =
+          path == null
+              ? first.settings()
+              : first.settings().with(SessionSettings.SEARCH_PATH, path);
+      ClientOptions options = optionsOf(session).with(dialect.inUpgrade(isInUpgrade));
+      known = new Translating(path, isInUpgrade, database.analyzer().in(options));
+      translating = known;
+    }
+    return known.analyzer();
   }
 
   /** Converts a plan of this client to the form that is stored in a log entry. */

@@ -76,7 +76,7 @@ final class Explanations {
   }
 
   private static String route(Execute execute, AnalyzedStatement statement, Plan.Purpose purpose) {
-    boolean transaction = purpose == Plan.Purpose.TRANSACTION;
+    boolean transaction = purpose != Plan.Purpose.AUTOCOMMIT;
     boolean snapshot = transaction && execute.readOnly();
     if (statement.systemRead() != null) {
       return "the node that answers: it fills the tables of the schema "

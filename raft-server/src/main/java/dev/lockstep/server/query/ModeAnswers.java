@@ -4,15 +4,19 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.OneTimeWarning;
+import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,14 +37,26 @@ public final class ModeAnswers {
     for (Plan.Statement statement : plan.statements()) {
       AnalyzedStatement analyzed = statement.analyzed();
       if (!analyzed.mode().warnings().isEmpty()
+          || analyzed.needsSteps()
           || hasPendingWarning(analyzed)
           || analyzed.mode().description().hasLabels()
           || hasTypedExpression(analyzed)) {
         List<OneTimeWarning> pending = pendingWarnings(plan);
-        request.decorateAnswer(answer -> completed(answer, plan, pending));
+        request.decorateAnswer(answer -> completed(answer, plan, pending, ""));
         return;
       }
     }
+  }
+
+  /** Like {@link #attach}, but leaves out one of the plan's warnings. */
+  public static void attachWithout(Request request, Plan plan, String omitted) {
+    List<OneTimeWarning> pending = pendingWarnings(plan);
+    request.decorateAnswer(answer -> completed(answer, plan, pending, omitted));
+  }
+
+  /** Adds a plan's warnings and column types to an answer that is not the request's own. */
+  public static Executed completed(Executed answer, Plan plan) {
+    return executed(answer, plan, pendingWarnings(plan), "");
   }
 
   private static boolean hasPendingWarning(AnalyzedStatement statement) {
@@ -77,24 +93,38 @@ public final class ModeAnswers {
   }
 
   private static ServerMessage completed(
-      ServerMessage answer, Plan plan, List<OneTimeWarning> pending) {
+      ServerMessage answer, Plan plan, List<OneTimeWarning> pending, String omitted) {
     if (answer instanceof Stepped step && step.executed() != null) {
-      return step.withExecuted(executed(step.executed(), plan, pending));
+      return step.withExecuted(executed(step.executed(), plan, pending, omitted));
     }
-    return answer instanceof Executed executed ? executed(executed, plan, pending) : answer;
+    if (plan.needsSteps() && lacksSteps(answer instanceof Stepped step ? step.failure() : answer)) {
+      return Failures.ofAnalysis(Stepwise.needed(), 0);
+    }
+    return answer instanceof Executed executed
+        ? executed(executed, plan, pending, omitted)
+        : answer;
   }
 
-  private static Executed executed(Executed answer, Plan plan, List<OneTimeWarning> pending) {
+  /** Whether the program of a read-only request has reached a statement that only steps can run. */
+  private static boolean lacksSteps(ServerMessage answer) {
+    return answer instanceof Failure failure && failure.message().startsWith(Stepwise.OUT_OF_PLACE);
+  }
+
+  private static Executed executed(
+      Executed answer, Plan plan, List<OneTimeWarning> pending, String omitted) {
     List<StatementResult> results = new ArrayList<>(answer.results());
     String warning = "";
     for (int i = 0; i < Math.min(results.size(), plan.statements().size()); i++) {
       AnalyzedStatement statement = plan.statements().get(i).analyzed();
       results.set(i, typed(results.get(i), statement));
-      warning = warning.isEmpty() ? String.join("; ", statement.mode().warnings()) : warning;
+      if (warning.isEmpty() && !statement.mode().warnings().isEmpty()) {
+        warning = String.join("; ", statement.mode().withoutWarnings(omitted::equals).warnings());
+      }
     }
     if (!pending.isEmpty()) {
       warning += (warning.isEmpty() ? "" : "; ") + ModeWarnings.deliver(pending);
     }
+    warning = QualifiedName.inMessage(warning);
     int notices = Notice.startIn(answer.warning());
     if (notices > 0) {
       warning = answer.warning().substring(0, notices) + (warning.isEmpty() ? "" : "; ") + warning;

@@ -26,6 +26,7 @@ import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -60,7 +61,25 @@ public final class Permissions {
    */
   private volatile boolean lacksSession;
 
+  /** Whether these are the permissions inside a SECURITY DEFINER routine. */
+  private final boolean asDefiner;
+
+  private Permissions(Permissions client) {
+    this.database = client.database;
+    this.caller = client.caller;
+    this.peer = client.peer;
+    this.mode = client.mode;
+    this.passwords = client.passwords;
+    this.asDefiner = true;
+  }
+
+  /** Returns the client's permissions with all rights on tables and routines, and no others. */
+  public Permissions asDefiner() {
+    return new Permissions(this);
+  }
+
   public Permissions(ServedDatabase database, Caller caller, String peer, ClientMode mode) {
+    this.asDefiner = false;
     this.database = database;
     this.caller = caller;
     this.peer = Audit.origin(peer, database);
@@ -100,10 +119,23 @@ public final class Permissions {
     return caller.kind() == Caller.Kind.USER;
   }
 
+  boolean isOfDefiner() {
+    return asDefiner;
+  }
+
   /** Whether the client has these rights now. Writes no audit entry. */
   public boolean allow(RequiredRights required) {
     Rights rights = rights();
     return rights != null && rights.missing(required) == null;
+  }
+
+  /** Throws unless the client has these rights now. */
+  public void require(RequiredRights required) throws RefusedException {
+    Rights rights = rights();
+    String missing = rights == null ? "log in first" : rights.missing(required);
+    if (missing != null) {
+      throw denied(missing, 0);
+    }
   }
 
   public boolean isAdministrator() {
@@ -299,7 +331,9 @@ public final class Permissions {
     }
     String missing;
     try {
-      missing = rights.missing(requirement.find());
+      RequiredRights required = requirement.find();
+      missing =
+          rights.missing(asDefiner ? new RequiredRights(Map.of(), required.database()) : required);
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, number));
     }

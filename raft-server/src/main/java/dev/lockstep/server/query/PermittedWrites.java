@@ -25,8 +25,9 @@ public final class PermittedWrites {
     this.checked = permissions.users();
   }
 
-  public void add(List<Analysis> analyses) {
-    if (!permissions.isOfUser()) {
+  /** Adds the writes that have passed a check. Those of a definer need no rights of the user. */
+  public void add(List<Analysis> analyses, Permissions checkedBy) {
+    if (!permissions.isOfUser() || checkedBy.isOfDefiner()) {
       return;
     }
     for (Analysis analysis : analyses) {

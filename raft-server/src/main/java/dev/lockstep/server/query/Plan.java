@@ -14,12 +14,14 @@ import dev.lockstep.sql.pipeline.PlanReport;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
+import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.pipeline.statement.WaitClause;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.system.SystemRead;
 import dev.lockstep.sql.syntax.DatabaseCommand;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The statements of an Execute request, split and validated before any of them runs.
@@ -100,6 +103,8 @@ public record Plan(
   /** Whether the planned statements run in autocommit mode or within a transaction. */
   public enum Purpose {
     AUTOCOMMIT,
+    /** A query in a transaction that is no step of it. */
+    EARLY_READ,
     TRANSACTION
   }
 
@@ -307,6 +312,13 @@ public record Plan(
     return locks;
   }
 
+  /** Whether the plan is one statement with SKIP LOCKED or NOWAIT, if only in a routine. */
+  public boolean avoidsRowWaits() {
+    return statements.size() == 1
+        && Stream.concat(Stream.ofNullable(rowLock()), routineLocks().values().stream())
+            .anyMatch(lock -> lock.whenTaken() != RowLock.WhenTaken.WAIT);
+  }
+
   /** Returns which system tables (schema {@code lockstep}) the plan reads, or null if none. */
   public SystemRead systemRead() {
     return statements.size() == 1 ? statements.get(0).analyzed().systemRead() : null;
@@ -326,5 +338,33 @@ public record Plan(
       end++;
     }
     return sql.substring(0, end).toUpperCase(Locale.ROOT);
+  }
+
+  /** Whether a statement calls a routine that the leader runs as the steps of a transaction. */
+  public boolean needsSteps() {
+    for (Statement statement : statements) {
+      if (statement.analyzed().needsSteps()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a statement has a program with an instruction of a kind. */
+  public boolean has(Class<? extends Op> kind) {
+    for (Statement statement : statements) {
+      ProgramFacts program = statement.analyzed().program();
+      if (program != null && program.code().has(kind)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether an autocommit request must run as a transaction, for its steps or deferred triggers.
+   */
+  public boolean needsTransaction() {
+    return needsSteps() || has(Op.OnDeferred.class);
   }
 }

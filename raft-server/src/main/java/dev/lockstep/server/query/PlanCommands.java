@@ -10,6 +10,7 @@ import dev.lockstep.server.query.Plan.Statement;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,11 @@ final class PlanCommands {
       boolean guardsDefinitions) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
+    boolean storesCatalog = agreedFormat >= FirstFormat.STORED_CATALOG;
     int roomForTexts =
-        agreedFormat < FirstFormat.WRITTEN_TEXTS ? 0 : Limits.STATEMENTS_MAX - statements.size();
+        agreedFormat < FirstFormat.WRITTEN_TEXTS
+            ? 0
+            : Limits.STATEMENTS_MAX - requiredCount(statements);
     boolean definesSettingReader = definesSettingReader(statements);
     for (Statement statement : statements) {
       StatementCommand command =
@@ -47,7 +51,7 @@ final class PlanCommands {
       boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
       commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
       for (String update : statement.textUpdates()) {
-        if (roomForTexts-- > 0) {
+        if (ObjectTable.isUpdate(update) ? storesCatalog : roomForTexts-- > 0) {
           commands.add(
               new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
         }
@@ -58,6 +62,17 @@ final class PlanCommands {
       commands.set(0, commands.get(0).withSchemaDigest(guard));
     }
     return commands;
+  }
+
+  /** Returns the number of commands without those for written texts, which may be left out. */
+  static int requiredCount(List<Statement> statements) {
+    int count = statements.size();
+    for (Statement statement : statements) {
+      for (String update : statement.textUpdates()) {
+        count += ObjectTable.isUpdate(update) ? 1 : 0;
+      }
+    }
+    return count;
   }
 
   /**

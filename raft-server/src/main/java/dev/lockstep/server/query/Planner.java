@@ -65,8 +65,10 @@ public final class Planner {
         RequestRules.check(execute, own, statement, purpose, i);
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
-        StatementCall bound = BoundValues.converted(single(own, statement), statement, i, zone);
-        AnalyzedStatement chosen = statement.chosenFor(bound.parameterRows());
+        StatementCall bound =
+            BoundValues.converted(single(own, statement), own.types(), statement, i, zone);
+        AnalyzedStatement chosen =
+            statement.chosenFor(bound.parameterRows(), purpose == Purpose.TRANSACTION);
         statements.add(
             new Statement(
                 chosen.sql().equals(statement.sql())

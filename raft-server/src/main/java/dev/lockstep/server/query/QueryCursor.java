@@ -18,6 +18,7 @@ import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ public final class QueryCursor implements OpenRows {
       throws SQLException {
     SqliteReader reader = lease.reader();
     PreparedStatement statement =
-        alone ? reader.prepare(call.sql()) : reader.connection().prepareStatement(call.sql());
+        alone ? reader.prepare(call.sql()) : Candidates.prepare(reader.connection(), call.sql());
     try {
       Object[] parameters = call.parameterRows().get(0);
       boolean onRow = Stepping.start(statement, parameters);
@@ -165,7 +166,7 @@ public final class QueryCursor implements OpenRows {
    * columns, and otherwise asks SQLite. The number can differ for a PRAGMA, whose columns SQLite
    * determines only when it runs.
    */
-  private static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
+  static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
       throws SQLException {
     List<ColumnInfo> infos = known;
     if (infos == null || infos.size() != Stepping.columnCount(statement)) {

@@ -46,7 +46,7 @@ public final class QueryRunner {
   }
 
   /** What the time and the random numbers of a statement depend on. */
-  public record Tick(long clockMillis, long seed, int statement) {}
+  public record Tick(long clock, long seed, int statement) {}
 
   /**
    * Executes all statements of the plan in the snapshot of the leased SQLite connection.
@@ -99,7 +99,7 @@ public final class QueryRunner {
           List.of(call.sql()),
           () -> {
             if (tick != null) {
-              reader.fixClock(tick.clockMillis(), tick.seed(), tick.statement());
+              reader.fixClock(tick.clock(), tick.seed(), tick.statement());
             } else if (!alone) {
               reader.beginStatement();
             }
@@ -117,13 +117,13 @@ public final class QueryRunner {
   private ReadOnlyCall runProgram(
       Execute execute, StatementCall call, SqliteReader reader, OpenResults results, Tick given)
       throws SQLException, RefusedException {
-    Tick tick = given != null ? given : new Tick(reader.clockMillis(), database.nextSeed(), 0);
+    Tick tick = given != null ? given : new Tick(reader.clock(), database.nextSeed(), 0);
     SessionValues values = database.replica().sessions().valuesOf(execute.session());
     return reader.within(
         results.room(),
         List.of(call.sql()),
         () -> {
-          ScriptContext script = new ScriptContext(tick.clockMillis(), tick.seed(), values);
+          ScriptContext script = new ScriptContext(tick.clock(), tick.seed(), values);
           script.setStatementsRun(tick.statement());
           StatementCommand query =
               new StatementCommand(

@@ -88,10 +88,10 @@ public final class Reads {
    * transaction's clock. Blocks.
    */
   public ServerMessage readEarly(
-      Request request, Execute execute, Plan plan, long clockMillis, ResultFilter filter)
+      Request request, Execute execute, Plan plan, long clock, ResultFilter filter)
       throws RefusedException {
     long indexMin = freshness.await(request, execute, plan);
-    return read(request, execute, plan, indexMin, clockMillis, filter);
+    return read(request, execute, plan, indexMin, clock, filter);
   }
 
   /**
@@ -109,12 +109,7 @@ public final class Reads {
   }
 
   private ServerMessage read(
-      Request request,
-      Execute execute,
-      Plan plan,
-      long indexMin,
-      long clockMillis,
-      ResultFilter filter)
+      Request request, Execute execute, Plan plan, long indexMin, long clock, ResultFilter filter)
       throws RefusedException {
     ReaderPool.Lease lease = readers.take(request);
     try {
@@ -127,7 +122,7 @@ public final class Reads {
           lease,
           results -> {
             SqliteReader reader = lease.reader();
-            reader.useClock(clockMillis);
+            reader.useClock(clock);
             try {
               return filter.apply(
                   runner.run(execute, plan, lease, results, null, indexMin), results);

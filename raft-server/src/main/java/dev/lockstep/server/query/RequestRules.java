@@ -2,6 +2,7 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.query.Plan.Purpose;
@@ -25,14 +26,21 @@ final class RequestRules {
     if (statements.size() > 1) {
       for (Statement statement : statements) {
         checkNotAlone(statement.analyzed());
-        if (statement.analyzed().lock() != null && purpose == Purpose.TRANSACTION) {
+        if (statement.analyzed().lock() != null && purpose != Purpose.AUTOCOMMIT) {
           throw refused(
               SqlState.NOT_SUPPORTED.code(), "FOR UPDATE must be a statement of its own", 0);
         }
       }
     }
-    if (writes || purpose == Purpose.TRANSACTION) {
+    if (writes || purpose != Purpose.AUTOCOMMIT) {
       checkOfTheNode(statements);
+      if (PlanCommands.requiredCount(statements) > Limits.STATEMENTS_MAX) {
+        throw refused(
+            SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
+            "the request needs more than %s statements of SQLite; send it in parts"
+                .formatted(Limits.STATEMENTS_MAX),
+            0);
+      }
     }
     checkRows(execute.expectation(), statements);
     if (execute.seen().count() > 0 && (statements.size() != 1 || writes)) {
@@ -58,17 +66,17 @@ final class RequestRules {
           "a savepoint needs a transaction: call setAutoCommit(false) first",
           index);
     }
-    if (Plan.databaseCommand(statement) != null && purpose == Purpose.TRANSACTION) {
+    if (Plan.databaseCommand(statement) != null && purpose != Purpose.AUTOCOMMIT) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(),
           statement.access() + " cannot run inside a transaction block: use autocommit",
           index);
     }
-    if (Plan.isVacuum(statement) && purpose == Purpose.TRANSACTION) {
+    if (Plan.isVacuum(statement) && purpose != Purpose.AUTOCOMMIT) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(), "cannot VACUUM from within a transaction", index);
     }
-    if (statement.waitClause() != null && purpose == Purpose.TRANSACTION) {
+    if (statement.waitClause() != null && purpose != Purpose.AUTOCOMMIT) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(),
           "a transaction cannot WAIT for changes: wait before it, in autocommit mode",
@@ -77,7 +85,7 @@ final class RequestRules {
     if (statement.waitClause() != null && execute.calls().size() > 1) {
       throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
     }
-    if (statement.usesNamedLocks() && purpose == Purpose.TRANSACTION) {
+    if (statement.usesNamedLocks() && purpose != Purpose.AUTOCOMMIT) {
       throw refused(
           SqlState.ACTIVE_TRANSACTION.code(),
           "named locks are not part of a transaction: take them before it and release them after"
@@ -87,7 +95,7 @@ final class RequestRules {
     if (statement.usesNamedLocks() && call.parameterRows().size() > 1) {
       throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
     }
-    if (statement.lock() != null && purpose == Purpose.TRANSACTION && execute.readOnly()) {
+    if (statement.lock() != null && purpose != Purpose.AUTOCOMMIT && execute.readOnly()) {
       throw refused(
           SqlState.READ_ONLY_TRANSACTION.code(),
           "rows cannot be locked in a read-only transaction",

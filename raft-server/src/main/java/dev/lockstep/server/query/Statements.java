@@ -9,6 +9,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.Explanation;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -149,7 +150,7 @@ public final class Statements {
       throws RefusedException, SQLException {
     BatchAnalysis<RuntimeException, RuntimeException> batch =
         new BatchAnalysis<>(
-            traits, permissions, texts -> traits.analyzer().analyzeBatch(texts, patience));
+            traits, permissions, texts -> traits.analyzer(execute).analyzeBatch(texts, patience));
     return Planner.of(execute, batch.of(execute), purpose, traits);
   }
 
@@ -170,11 +171,12 @@ public final class Statements {
     }
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     TypedAnalysis typed = new TypedAnalysis(traits, execute);
+    StatementAnalyzer analyzer = traits.analyzer(execute);
     for (StatementCall call : execute.calls()) {
       try {
         analyses.add(
             typed.<RuntimeException, RuntimeException>of(
-                call, text -> under(schemaVersion, reader, text)));
+                call, text -> under(schemaVersion, reader, text, analyzer)));
       } catch (StatementException e) {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
       }
@@ -187,10 +189,11 @@ public final class Statements {
     return there;
   }
 
-  private Analysis under(int schemaVersion, SqliteReader reader, String sql)
+  private static Analysis under(
+      int schemaVersion, SqliteReader reader, String sql, StatementAnalyzer analyzer)
       throws StatementException, SQLException {
     try {
-      Analysis present = traits.analyzer().analyze(sql);
+      Analysis present = analyzer.analyze(sql);
       if (present.schemaVersion() == schemaVersion || reader.showsSystem()) {
         return present;
       }
@@ -201,7 +204,7 @@ public final class Statements {
       // The statement is invalid in the latest schema, but may be valid in the snapshot's older
       // schema, which is tried below.
     }
-    return traits.analyzer().analyzeIn(reader, sql);
+    return analyzer.analyzeIn(reader, sql);
   }
 
   /**
@@ -212,11 +215,12 @@ public final class Statements {
       int schemaVersion, SqliteReader reader, Describe describe)
       throws RefusedException, SQLException {
     try {
-      Analysis analysis = under(schemaVersion, reader, describe.sql());
+      StatementAnalyzer analyzer = traits.analyzer(describe.settings());
+      Analysis analysis = under(schemaVersion, reader, describe.sql(), analyzer);
       return Descriptions.of(
-          analysis.schemaVersion() == traits.analyzer().schemaVersion() || reader.showsSystem()
-              ? traits.analyzer().describe(describe.sql(), describe.statement())
-              : traits.analyzer().describeIn(reader, describe.sql(), describe.statement()));
+          analysis.schemaVersion() == analyzer.schemaVersion() || reader.showsSystem()
+              ? analyzer.describe(describe.sql(), describe.statement())
+              : analyzer.describeIn(reader, describe.sql(), describe.statement()));
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, 0));
     }
@@ -226,7 +230,9 @@ public final class Statements {
       throws RefusedException, SQLException {
     try {
       return Descriptions.of(
-          traits.analyzer().describe(describe.sql(), describe.statement(), patience));
+          traits
+              .analyzer(describe.settings())
+              .describe(describe.sql(), describe.statement(), patience));
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, 0));
     }

@@ -14,7 +14,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.pipeline.statement.ResultColumns;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.error.SqlFailure;
@@ -101,7 +101,13 @@ public final class SystemQuery {
           reader.within(
               transaction.room(),
               List.of(call.sql()),
-              () -> read(reader, call, maxRows, transaction.resultBytesMax()));
+              () ->
+                  read(
+                      reader,
+                      call,
+                      statement.analyzed().columns(),
+                      maxRows,
+                      transaction.resultBytesMax()));
       return new ServerMessage.Executed(state.index(), false, List.of(result));
     } catch (SQLException e) {
       throw refusal(e);
@@ -156,15 +162,12 @@ public final class SystemQuery {
   }
 
   private static StatementResult read(
-      SqliteReader reader, StatementCall call, long maxRows, int bytesMax)
+      SqliteReader reader, StatementCall call, List<ColumnInfo> known, long maxRows, int bytesMax)
       throws SQLException, RefusedException {
     PreparedStatement query = reader.prepare(call.sql());
     boolean onRow = Stepping.start(query, call.parameterRows().get(0));
     try {
-      List<Column> columns =
-          ResultColumns.of(query).stream()
-              .map(column -> new Column(column.label(), column.table(), column.declaredType()))
-              .toList();
+      List<Column> columns = QueryCursor.columns(query, known);
       WireWriter out = new WireWriter(1 << 10, bytesMax);
       int count = 0;
       while (onRow) {

@@ -16,8 +16,10 @@ import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
+import dev.lockstep.sql.runtime.stored.DefaultPrivileges;
 import dev.lockstep.sql.runtime.system.SystemContent;
 import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -85,6 +87,18 @@ public final class SystemTables implements SystemContent {
       case USERS -> users(rows);
       case GRANTS -> grants(rows);
       case FEEDS -> feeds(connection, rows);
+      case INDEX_BUILDS -> indexBuilds(rows);
+    }
+  }
+
+  private void indexBuilds(Rows rows) throws SQLException {
+    String prefix = "index.percent.";
+    Map<String, String> values = status.get();
+    for (String key : values.keySet()) {
+      if (key.startsWith(prefix)) {
+        String name = key.substring(prefix.length());
+        rows.add(name, number(values, key), number(values, "index.backlog." + name));
+      }
     }
   }
 
@@ -293,12 +307,26 @@ public final class SystemTables implements SystemContent {
       if (entry.rights() != 0 && !entry.kind().equals("user")) {
         rows.add(
             entry.grantee(),
-            entry.kind().equals("table")
-                ? entry.object().replaceFirst("^" + RoutineView.ROUTINE_PREFIX, "ROUTINE ")
-                : "ALL TABLES",
+            switch (entry.kind()) {
+              case "table" -> tableOrRoutine(entry.object());
+              case "schema" -> "ALL TABLES IN SCHEMA " + entry.object();
+              case DefaultPrivileges.ON_TABLES -> "NEW TABLES" + inSchema(entry.object());
+              case DefaultPrivileges.ON_SEQUENCES -> "NEW SEQUENCES" + inSchema(entry.object());
+              default -> "ALL TABLES";
+            },
             Privilege.describe(entry.rights()));
       }
     }
+  }
+
+  private static String tableOrRoutine(String stored) {
+    return stored.startsWith(RoutineView.ROUTINE_PREFIX)
+        ? QualifiedName.inMessage(stored).replaceFirst(RoutineView.ROUTINE_PREFIX, "ROUTINE ")
+        : QualifiedName.inGrants(stored);
+  }
+
+  private static String inSchema(String schema) {
+    return schema.isEmpty() ? "" : " IN SCHEMA " + schema;
   }
 
   private void connections(Rows rows) throws SQLException {

@@ -21,7 +21,7 @@ import java.util.List;
  *
  * <ol>
  *   <li>the text with casts of its {@link OpenParameters}
- *   <li>the same, with the scales of the bound decimals
+ *   <li>the same, with the scales of all bound decimals
  *   <li>the text as it is written, in which a loosely typed value adapts to its place
  * </ol>
  *
@@ -45,7 +45,11 @@ public final class TypedAnalysis {
   public TypedAnalysis(ClientTraits traits, Execute execute) {
     this.traits = traits;
     this.settings = execute.settings();
-    this.analyzer = traits.analyzer();
+    this.analyzer = traits.analyzer(execute);
+  }
+
+  boolean isCached(String text) {
+    return analyzer.cached(text) != null;
   }
 
   /** Returns the cached analysis for the current schema, or null. Safe on event loops. */
@@ -92,7 +96,7 @@ public final class TypedAnalysis {
     String written = call.sql();
     OpenParameters open = analyzer.openParameters(written);
     List<String> types = BoundType.names(call.types());
-    String text = open.typed(written, types);
+    String text = open.typed(written, types, call.parameterRows());
     Analysis withBadValues = null;
     for (boolean hasScales = false; !text.equals(written); hasScales = true) {
       try {
@@ -134,7 +138,7 @@ public final class TypedAnalysis {
             || open.convertsText(statement)) {
           return false;
         }
-        BoundValues.converted(call, statement, 0, traits.zone(settings));
+        BoundValues.converted(call, call.types(), statement, 0, traits.zone(settings));
       }
       return true;
     } catch (RefusedException e) {

@@ -182,8 +182,8 @@ final class UnappliedWrites {
         atBarrier = false;
         return false;
       }
-      if (statement.updatesWrittenTexts()) {
-        // Only queries of the schema read the texts, and those always wait.
+      if (statement.updatesCatalog()) {
+        // Only queries of the schema read the catalog, and those always wait.
         continue;
       }
       String sql = statement.call().sql();
@@ -230,7 +230,8 @@ final class UnappliedWrites {
       case TRANSACTION ->
           ((TransactionCommand) command)
               .steps().stream().flatMap(step -> step.statements().stream()).toList();
-      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT -> List.of();
+      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT, BUILD_INDEX ->
+          List.of();
       case SET_MEMBERS,
           RECORD_HISTORY,
           UPLOAD_PART,

@@ -26,7 +26,7 @@ public interface ClusterDatabases {
    */
   void evacuate(String node) throws MemberChangeException;
 
-  /** Returns the further databases that have a copy on the node, and no leader. Blocks. */
+  /** Returns the additional databases that have a copy on the node, and no leader. Blocks. */
   List<String> leaderlessOn(String node);
 
   /** Refuses with 53100 if one of the nodes reports less room than {@code bytes}. Blocks. */

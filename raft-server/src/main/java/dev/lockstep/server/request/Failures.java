@@ -16,6 +16,7 @@ import dev.lockstep.sql.catalog.ViolationMessages;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 
 /** Creates the failures sent to clients, and converts command results to answers. */
 public final class Failures {
@@ -273,10 +274,22 @@ public final class Failures {
         StatementRefused.isResultTooLarge(failed) ? Limits.RESULT_TOO_LARGE : failed.vendorCode(),
         failed.cause() == CommandResult.Cause.TRANSACTION_LOST
             ? withRemedy(failed.sqlState(), failed.message())
-            : withAdvice(failed.message()) + detail(failed.violation()),
+            : QualifiedName.inMessage(withAdvice(message(failed))) + detail(failed.violation()),
         failed.statement(),
         failed.row(),
         Topology.UNKNOWN);
+  }
+
+  private static String message(CommandResult.Failed failed) {
+    Violation violation = failed.violation();
+    return violation == null
+        ? failed.message()
+        : failed
+            .message()
+            .replace(
+                violation.message(),
+                ViolationMessages.withoutTranslatedSql(
+                    violation.message(), violation.definitions()));
   }
 
   /** Returns the line that names a violated constraint, in the layout of PostgreSQL's driver. */
@@ -293,7 +306,7 @@ public final class Failures {
   }
 
   private static String cut(String message) {
-    String text = String.valueOf(message);
+    String text = QualifiedName.inMessage(String.valueOf(message));
     return text.length() <= MESSAGE_CHARS_MAX ? text : text.substring(0, MESSAGE_CHARS_MAX);
   }
 }

@@ -12,7 +12,9 @@ import dev.lockstep.server.share.Share;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
@@ -124,6 +126,14 @@ public final class ServedDatabase {
    */
   public long clockMillis() {
     return clock.next(replica.lastClockMillis());
+  }
+
+  /** Like {@link #clockMillis}, as the {@link ClockValue} for a client's statements. */
+  public long statementClock() {
+    long millis = clockMillis();
+    return replica.format() < FirstFormat.MICROSECONDS
+        ? millis
+        : ClockValue.of(millis, Instant.now());
   }
 
   /** Returns an unpredictable random seed for a new command. */

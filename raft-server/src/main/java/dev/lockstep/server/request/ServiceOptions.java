@@ -18,6 +18,7 @@ import java.nio.file.Path;
  * @param readLease whether a leader with a lease answers linearizable reads without contacting its
  *     followers
  * @param standardMode whether a database without tables is switched to the standard SQL mode
+ * @param collation the name of the default collation that it gets with that switch
  */
 public record ServiceOptions(
     String clusterId,
@@ -30,7 +31,8 @@ public record ServiceOptions(
     ServiceLimits limits,
     LoginOptions login,
     boolean readLease,
-    boolean standardMode) {
+    boolean standardMode,
+    String collation) {
   /** Returns the file in the database's directory that records the running statements. */
   public Path crashRecord() {
     return copies.resolveSibling("running");

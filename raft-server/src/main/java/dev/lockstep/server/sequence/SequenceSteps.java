@@ -43,6 +43,9 @@ public final class SequenceSteps {
 
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
+  /** The first range from an earlier leader, or null. */
+  private NumberRange adopted;
+
   /**
    * How often the request has run out of reserved sequence values. Each time, the next reservation
    * doubles in size.
@@ -66,6 +69,12 @@ public final class SequenceSteps {
         && calls.stream().anyMatch(call -> CURRENT_VALUE.matcher(call.sql()).find())) {
       ranges.addAll(drawn.reminders());
     }
+  }
+
+  /** Adds values that an earlier leader has reserved for this statement. They are used first. */
+  public void adopt(List<NumberRange> reserved) {
+    ranges.addAll(reserved);
+    adopted = reserved.isEmpty() ? null : reserved.get(0);
   }
 
   /** Returns the values reserved for this request so far. */
@@ -95,6 +104,9 @@ public final class SequenceSteps {
   }
 
   private Long nextNumber(String sequence) throws RefusedException, SQLException {
+    if (adopted != null && adopted.sequence().equals(sequence)) {
+      return adopted.first();
+    }
     return drawn.takesAsRow(sequence, this::stepMayUse) || !take(sequence, 1)
         ? null
         : ranges.get(ranges.size() - 1).first();

@@ -135,6 +135,11 @@ public final class SerialInserts {
     return targets;
   }
 
+  /** Whether the request inserts into this table, and the transaction may reserve its keys. */
+  public boolean mayReserve(String table) {
+    return targets.containsKey(table);
+  }
+
   /** Whether the request may take reserved keys of this table. */
   public boolean takesKeysOf(String table) {
     return targets.containsKey(table) && targets.get(table).keys.mayBeNeeded();

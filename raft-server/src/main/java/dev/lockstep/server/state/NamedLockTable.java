@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * The in-memory table of named locks. Like {@link SessionTable}, it keeps the open transaction's
  * changes separate from the committed data. Confined to the thread that applies log entries, except
- * for {@link #committedCount} and {@link #holders}.
+ * for {@link #committedCount}, {@link #holders} and {@link #holderOf}.
  */
 public final class NamedLockTable {
   /** The maximum number of locks held in a database. All replicas must use the same limit. */
@@ -86,6 +86,12 @@ public final class NamedLockTable {
    */
   public Set<SessionId> holders() {
     return committed.values().stream().map(Lock::session).collect(Collectors.toSet());
+  }
+
+  /** Returns the session that holds a lock as of the last commit, or null. Thread-safe. */
+  public SessionId holderOf(String name) {
+    Lock lock = committed.get(name);
+    return lock == null ? null : lock.session();
   }
 
   void put(Lock lock) {

@@ -10,6 +10,8 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedCapture;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.index.IndexBuilds;
+import dev.lockstep.sql.runtime.index.InvertedIndexes;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TableDigests;
@@ -67,14 +69,22 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private static final String SAVEPOINT = "SAVEPOINT sqlite_lockstep_command";
   private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
   private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
+  private static final String MARK = "SAVEPOINT sqlite_lockstep_mark";
+  private static final String ROLLBACK_TO_MARK = "ROLLBACK TO sqlite_lockstep_mark";
+  private static final String RELEASE_MARK = "RELEASE sqlite_lockstep_mark";
 
   private final SqliteWriter writer;
   private final ChangeCapture capture;
   private final ReusableStatement writeApplied;
   private final StoredSessions sessions;
   private final FeedCapture feeds;
+  private final IndexBuilds indexBuilds;
+  private final InvertedIndexes invertedIndexes;
   private final RowEvents rowEvents;
   private boolean schemaTouched;
+
+  /** Whether {@link #loadSchema} is due. */
+  private boolean isSchemaForgotten;
 
   /** The cached result of {@link #schemaDigest}, or 0. */
   private int schemaDigest;
@@ -102,6 +112,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     format = readFormat();
     formatCommitted();
     feeds = FeedCapture.install(writer);
+    indexBuilds = IndexBuilds.install(writer);
+    invertedIndexes = new InvertedIndexes(writer);
+    invertedIndexes.install();
     rowEvents = new RowEvents(writer);
     if (hasAgreedOn(FirstFormat.PROGRAMS)) {
       rowEvents.install();
@@ -223,6 +236,14 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return feeds;
   }
 
+  public IndexBuilds indexBuilds() {
+    return indexBuilds;
+  }
+
+  public InvertedIndexes invertedIndexes() {
+    return invertedIndexes;
+  }
+
   public RowEvents rowEvents() {
     return rowEvents;
   }
@@ -249,6 +270,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
       // The interrupt came after the last transaction, perhaps during its reload of the schema.
       forgetSchema();
     }
+    loadSchema();
     writer.enforceForeignKeys(foreignKeys);
     writer.control(BEGIN);
     writer.forgetRollbacks();
@@ -258,9 +280,13 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     writer.commit();
     formatCommitted();
     forgetSchema();
+    loadSchema();
   }
 
-  /** Rolls back the open transaction, unless SQLite has already rolled it back. */
+  /**
+   * Rolls back the open transaction, unless SQLite has already rolled it back. The next {@link
+   * #begin} loads the schema, because a dry run of DDL is followed by its entry, which forgets it.
+   */
   public void rollback() throws SQLException {
     undoing();
     format = committedFormat;
@@ -284,6 +310,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     schemaTouched = true;
     schemaDigest = 0;
     tableDigests = null;
+    feeds.forgetTriggers();
   }
 
   /** Returns the {@link SqlMode#schemaDigest}, including the open transaction's schema changes. */
@@ -333,11 +360,16 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private void forgetSchema() throws SQLException {
     if (schemaTouched || writer.needsReload()) {
       writer.forgetSchema();
-      // SQL functions generate random numbers from a key that is stored in the database. Reread
-      // that key too, because the transaction that just committed or rolled back may have written
-      // it.
-      writer.readRandomKey();
       schemaTouched = false;
+      isSchemaForgotten = true;
+    }
+  }
+
+  /** Also reads the key of random numbers again, which the last transaction may have written. */
+  private void loadSchema() throws SQLException {
+    if (isSchemaForgotten) {
+      writer.readRandomKey();
+      isSchemaForgotten = false;
     }
   }
 
@@ -376,16 +408,35 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
    *     whole transaction
    */
   public boolean rollbackToSavepoint() throws SQLException {
+    return undo(ROLLBACK_TO_SAVEPOINT, RELEASE_SAVEPOINT);
+  }
+
+  /** Begins a savepoint with a name of its own, which no {@link #savepoint} can hide. */
+  public void mark() throws SQLException {
+    writer.control(MARK);
+  }
+
+  public void releaseMark() throws SQLException {
+    writer.checkTransaction();
+    writer.control(RELEASE_MARK);
+  }
+
+  /** Like {@link #rollbackToSavepoint}, for the {@link #mark}. */
+  public boolean rollbackToMark() throws SQLException {
+    return undo(ROLLBACK_TO_MARK, RELEASE_MARK);
+  }
+
+  private boolean undo(String rollback, String release) throws SQLException {
     undoing();
     try {
-      writer.control(ROLLBACK_TO_SAVEPOINT);
+      writer.control(rollback);
     } catch (SQLException e) {
       if (inTransaction()) {
         throw e;
       }
       return false;
     }
-    writer.control(RELEASE_SAVEPOINT);
+    writer.control(release);
     return true;
   }
 

@@ -21,6 +21,7 @@ import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 
@@ -154,7 +155,8 @@ public final class CommitRequests {
       Request request, Commit commit, OpenTransaction transaction, CompletableFuture<Void> left)
       throws TransactionLostException, LockWaitException {
     ActiveTransaction active = transaction.active();
-    if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
+    if (ClockValue.millis(transaction.clock()) - database.clockMillis()
+        > DatabaseClock.WAIT_MILLIS_MAX) {
       // Abort: the transaction's timestamp is far ahead of the database's clock, and committing
       // would move that clock into the future.
       transaction.abort();

@@ -9,6 +9,7 @@ import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.Conflict;
 import dev.lockstep.server.transaction.SchemaChange;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.List;
 
 /**
@@ -57,7 +58,7 @@ final class ConflictReports {
             + (ddl == SchemaChange.CAUSE ? "" : adviceOf(conflict.remedy()))
             + causeOf(ddl)
             + "\n  Statement: "
-            + textOf(conflict.sql())
+            + QualifiedName.inMessage(textOf(conflict.sql()))
             + tablesOf(conflict.tables()),
         failure.statement(),
         failure.row(),

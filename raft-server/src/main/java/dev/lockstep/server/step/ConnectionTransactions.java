@@ -27,6 +27,7 @@ import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -48,6 +49,7 @@ public final class ConnectionTransactions {
   private final ReadOnlyTransactions readOnly;
   private final EarlyReads earlyReads;
   private final StepRequests steps;
+  private final StepwiseCalls calls;
   private final CommitRequests commits;
   private final SpooledResults spooled;
   private final Permissions permissions;
@@ -62,6 +64,7 @@ public final class ConnectionTransactions {
       ReadOnlyTransactions readOnly,
       EarlyReads earlyReads,
       StepRequests steps,
+      StepwiseCalls calls,
       CommitRequests commits,
       SpooledResults spooled,
       Permissions permissions) {
@@ -71,6 +74,7 @@ public final class ConnectionTransactions {
     this.readOnly = readOnly;
     this.earlyReads = earlyReads;
     this.steps = steps;
+    this.calls = calls;
     this.commits = commits;
     this.spooled = spooled;
     this.permissions = permissions;
@@ -87,7 +91,7 @@ public final class ConnectionTransactions {
     if (execute.seen().count() > 0 && !execute.readOnly() && !isWriting(number)) {
       return Failures.protocol("rows to skip in a transaction that may write");
     }
-    if (execute.begin() != null && isInFuture(execute.begin().clockMillis())) {
+    if (execute.begin() != null && isInFuture(execute.begin().clock())) {
       return Failures.protocol("the transaction began in the future");
     }
     ServerMessage early = readEarly(request, execute);
@@ -138,7 +142,7 @@ public final class ConnectionTransactions {
       }
       try {
         TransactionStart start = active.start();
-        return earlyReads.read(request, execute, start.clockMillis(), start.seed(), false);
+        return earlyReads.read(request, execute, start.clock(), start.seed(), false);
       } finally {
         active.endEarlyRead();
       }
@@ -158,24 +162,54 @@ public final class ConnectionTransactions {
   }
 
   private long clockOf(TransactionParameters begin) {
-    return begin.clockMillis() == 0 || isInFuture(begin.clockMillis())
-        ? database.clockMillis()
-        : begin.clockMillis();
+    return begin.clock() == 0 || isInFuture(begin.clock())
+        ? database.statementClock()
+        : begin.clock();
   }
 
-  private boolean isInFuture(long clockMillis) {
-    return clockMillis != 0 && clockMillis - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX;
+  private boolean isInFuture(long clock) {
+    return clock != 0 && ClockValue.millis(clock) - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX;
   }
 
   /** Runs a step, and withholds its answer if it may stem from a write that is now forbidden. */
   private ServerMessage stepIfPermitted(
       Request request, Execute execute, OpenTransaction transaction) throws RefusedException {
-    ServerMessage answer = steps.run(request, execute, transaction);
+    ServerMessage answer;
+    try {
+      answer = steps.run(request, execute, transaction);
+    } catch (RefusedException e) {
+      if (!StepwiseCalls.areAskedFor(e, execute)) {
+        throw e;
+      }
+      answer = calls.step(request, execute, transaction);
+    }
     if (transaction.writes().areStillPermitted()) {
       return answer;
     }
     transaction.rollback();
     return Failures.transactionLost(OpenTransaction.REVOKED);
+  }
+
+  /**
+   * Runs an autocommit request as a transaction of its own, because it calls a routine that needs
+   * steps, or must pass locked rows. Another component answers the request.
+   */
+  public void runAsSteps(
+      Request request, Execute execute, TransactionParameters options, boolean foreignKeys)
+      throws RefusedException {
+    releaseLog();
+    new AutocommitSteps(database, outcomes, calls, commits)
+        .run(
+            request,
+            execute,
+            () ->
+                open(
+                    AutocommitSteps.NUMBER,
+                    execute.session(),
+                    options,
+                    database.statementClock(),
+                    database.nextSeed(),
+                    foreignKeys));
   }
 
   /**
@@ -214,33 +248,47 @@ public final class ConnectionTransactions {
     if (resume.readOnly()) {
       return readOnly.resume(request, resume);
     }
-    if (isInFuture(resume.clockMillis())) {
+    if (isInFuture(resume.clock())) {
       return Failures.protocol("the transaction began in the future");
     }
     database.requireLeader();
-    database.transactions().supersede(resume.clockMillis(), resume.seed());
+    database.transactions().supersede(resume.clock(), resume.seed());
     beginWriting(
         resume.transaction(),
         resume.session(),
         resume.options(),
-        resume.clockMillis(),
+        resume.clock(),
         resume.seed(),
         foreignKeys);
     OpenTransaction transaction = latest;
-    return transaction.results().replay(resume, () -> steps.replay(request, resume, transaction));
+    return transaction.results().replay(resume, () -> calls.replay(request, resume, transaction));
   }
 
   private void beginWriting(
       long number,
       SessionId session,
       TransactionParameters options,
-      long clockMillis,
+      long clock,
+      long seed,
+      boolean foreignKeys) {
+    OpenTransaction next = open(number, session, options, clock, seed, foreignKeys);
+    if (latest != null) {
+      next.active().follow(latest.active());
+    }
+    latest = next;
+  }
+
+  private OpenTransaction open(
+      long number,
+      SessionId session,
+      TransactionParameters options,
+      long clock,
       long seed,
       boolean foreignKeys) {
     TransactionStart start =
         new TransactionStart(
             session,
-            clockMillis,
+            clock,
             seed,
             switch (options.mode()) {
               case QUEUED -> TransactionMode.QUEUED;
@@ -254,15 +302,13 @@ public final class ConnectionTransactions {
                 || options.isolation() != Isolation.READ_COMMITTED
                 || options.mode() == WireTransactionMode.OPTIMISTIC);
     ActiveTransaction active = database.transactions().begin(start);
-    if (latest != null) {
-      active.follow(latest.active());
-    }
+
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
         && database.replica().format() >= FirstFormat.RESULTS_OF_ANY_SIZE) {
       active.statements().allowAnySize(results::sink);
     }
-    latest = new OpenTransaction(number, start, active, results, new PermittedWrites(permissions));
+    return new OpenTransaction(number, start, active, results, new PermittedWrites(permissions));
   }
 
   /**
@@ -329,6 +375,7 @@ public final class ConnectionTransactions {
     return readOnly.has(commit.transaction())
         || (isWriting(commit.transaction())
             && !latest.writes().needCheck()
+            && latest.deferring == null
             && latest.active().commitsAtOnce()
             && !isRepeated(commit));
   }
@@ -358,9 +405,11 @@ public final class ConnectionTransactions {
         return null;
       }
     }
-    return isWriting(commit.transaction())
-        ? commits.commit(request, commit, latest)
-        : Failures.transactionLost(OpenTransaction.OVER);
+    if (!isWriting(commit.transaction())) {
+      return Failures.transactionLost(OpenTransaction.OVER);
+    }
+    ServerMessage failure = calls.fireDeferred(request, latest);
+    return failure != null ? failure : commits.commit(request, commit, latest);
   }
 
   // ---- from any thread, without blocking

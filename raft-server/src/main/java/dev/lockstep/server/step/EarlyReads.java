@@ -35,19 +35,26 @@ public final class EarlyReads {
    * @param ignoresLocks whether the transaction can neither write nor be certified, so that FOR
    *     SHARE and LOCK TABLE mean nothing
    */
-  ServerMessage read(
-      Request request, Execute execute, long clockMillis, long seed, boolean ignoresLocks)
+  ServerMessage read(Request request, Execute execute, long clock, long seed, boolean ignoresLocks)
       throws RefusedException {
-    Plan plan = statements.plan(request, execute, Plan.Purpose.TRANSACTION);
-    if (!onlyReads(plan, ignoresLocks)) {
+    Plan plan;
+    try {
+      plan = statements.plan(request, execute, Plan.Purpose.EARLY_READ);
+    } catch (RefusedException e) {
+      if (StepwiseCalls.areAskedFor(e, execute)) {
+        return null;
+      }
+      throw e;
+    }
+    if (!onlyReads(plan, ignoresLocks) || (plan.needsSteps() && !execute.readOnly())) {
       return null;
     }
-    Receipt receipt = new Receipt(clockMillis, seed, NOT_CERTIFIED);
+    Receipt receipt = new Receipt(clock, seed, NOT_CERTIFIED);
     return reads.readEarly(
         request,
         execute,
         plan,
-        clockMillis,
+        clock,
         // The snapshot may have another schema, under which the text was planned again.
         (executed, results) ->
             onlyReads(results.plan(), ignoresLocks)

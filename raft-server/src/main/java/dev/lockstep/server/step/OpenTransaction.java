@@ -3,6 +3,7 @@ package dev.lockstep.server.step;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -14,6 +15,7 @@ import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.query.PermittedWrites;
+import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.ActiveTransaction;
@@ -59,6 +61,24 @@ final class OpenTransaction {
   /** The latest INSERT without RETURNING, or null. Used by one request at a time. */
   String lastInsert;
 
+  /**
+   * The latest request once a step may have deferred a trigger, and null before. The triggers fire
+   * with its settings. Used by one request at a time.
+   */
+  Execute deferring;
+
+  /** The plan of the latest step. Used by one request at a time. */
+  Plan lastPlan;
+
+  /**
+   * The numbers of a routine's step: before it those from an earlier leader, and after it all. Used
+   * by one request at a time.
+   */
+  List<NumberRange> numbersOfCall = List.of();
+
+  /** Whether the next steps are those of a routine. Used by one request at a time. */
+  boolean isInCall;
+
   /** Whether a statement, failed or not, has asked for row locks. Used by one request at a time. */
   private boolean requestedRowLocks;
 
@@ -92,8 +112,8 @@ final class OpenTransaction {
   }
 
   /** Returns the time that all statements of the transaction see as the current time. */
-  long clockMillis() {
-    return start.clockMillis();
+  long clock() {
+    return start.clock();
   }
 
   /**
@@ -106,7 +126,7 @@ final class OpenTransaction {
    */
   Receipt receipt(Digest seen, long firstKey) {
     long low = firstKey == 0 ? seen.low() : HAS_KEY << RowidAllocator.KEY_BITS | firstKey;
-    return new Receipt(start.clockMillis(), start.seed(), new Fingerprint(seen.high(), low));
+    return new Receipt(start.clock(), start.seed(), new Fingerprint(seen.high(), low));
   }
 
   /**

@@ -86,18 +86,18 @@ public final class ReadOnlyTransactions {
   }
 
   public void begin(long number, TransactionParameters options) {
-    long clockMillis = options.clockMillis() != 0 ? options.clockMillis() : database.clockMillis();
-    begin(number, options, clockMillis, database.nextSeed());
+    long clock = options.clock() != 0 ? options.clock() : database.statementClock();
+    begin(number, options, clock, database.nextSeed());
   }
 
-  private void begin(long number, TransactionParameters options, long clockMillis, long seed) {
+  private void begin(long number, TransactionParameters options, long clock, long seed) {
     end();
     TransactionLimits most = database.transactions().limits();
     latest =
         new SnapshotTransaction(
             number,
             options,
-            clockMillis,
+            clock,
             seed,
             limit(options.idleMillisMax(), most.idleMillisMax()),
             limit(options.totalMillisMax(), most.totalMillisMax()));
@@ -123,7 +123,7 @@ public final class ReadOnlyTransactions {
       return early.read(
           request,
           execute,
-          snapshot.clockMillis(),
+          snapshot.clock(),
           snapshot.seed(),
           !snapshot.options.certifiesQueries());
     } finally {
@@ -220,7 +220,7 @@ public final class ReadOnlyTransactions {
    * Resumes a transaction after a failover, by replaying the requests that it ran on another node.
    */
   public ServerMessage resume(Request request, Resume resume) throws RefusedException {
-    begin(resume.transaction(), resume.options(), resume.clockMillis(), resume.seed());
+    begin(resume.transaction(), resume.options(), resume.clock(), resume.seed());
     return inSnapshot(
         request,
         latest,

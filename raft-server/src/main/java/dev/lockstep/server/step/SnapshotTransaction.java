@@ -33,7 +33,7 @@ final class SnapshotTransaction {
   boolean hasLocked;
 
   private final long number;
-  private final long clockMillis;
+  private final long clock;
   private final long seed;
   private final long idleNanosMax;
   private final long totalNanosMax;
@@ -52,13 +52,13 @@ final class SnapshotTransaction {
   SnapshotTransaction(
       long number,
       TransactionParameters options,
-      long clockMillis,
+      long clock,
       long seed,
       long idleMillisMax,
       long totalMillisMax) {
     this.number = number;
     this.options = options;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
     this.seed = seed;
     this.idleNanosMax = TimeUnit.MILLISECONDS.toNanos(idleMillisMax);
     this.totalNanosMax = TimeUnit.MILLISECONDS.toNanos(totalMillisMax);
@@ -68,8 +68,8 @@ final class SnapshotTransaction {
     return number;
   }
 
-  long clockMillis() {
-    return clockMillis;
+  long clock() {
+    return clock;
   }
 
   long seed() {
@@ -81,7 +81,7 @@ final class SnapshotTransaction {
    * failover.
    */
   Receipt receipt(Fingerprint seen) {
-    return new Receipt(clockMillis, seed, seen);
+    return new Receipt(clock, seed, seen);
   }
 
   /**
@@ -90,7 +90,7 @@ final class SnapshotTransaction {
    */
   QueryRunner.Tick nextClock(int count) {
     statements += count;
-    return new QueryRunner.Tick(clockMillis, seed, statements - count);
+    return new QueryRunner.Tick(clock, seed, statements - count);
   }
 
   /**

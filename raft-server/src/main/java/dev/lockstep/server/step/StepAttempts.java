@@ -23,6 +23,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.server.sequence.SerialInserts;
+import dev.lockstep.server.step.StepPlanner.EarlyPlan;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
@@ -74,6 +75,7 @@ final class StepAttempts {
       Request request,
       Runnable interrupt,
       Execute execute,
+      EarlyPlan earlyPlan,
       SequenceSteps sequences,
       OpenTransaction transaction,
       SystemQuery query)
@@ -82,7 +84,7 @@ final class StepAttempts {
     active.statements().expectText(execute.calls().get(0).sql());
     Plan plan;
     try {
-      plan = planner.plan(execute, transaction);
+      plan = planner.plan(execute, earlyPlan, transaction);
     } catch (RefusedException e) {
       if (e.probe() != null) {
         // The error is recorded as a query, so it needs the read index like any first query.
@@ -99,7 +101,7 @@ final class StepAttempts {
       }
       // The error was caused by the schema, such as a missing table, but refusal() could not
       // reproduce it. The schema may have changed in between, so plan the statement again.
-      plan = planner.plan(execute, transaction);
+      plan = planner.plan(execute, null, transaction);
     }
     if (active.numbers().mayLackReminders() && readsCurrentValue(plan)) {
       transaction.rollback();
@@ -152,6 +154,7 @@ final class StepAttempts {
     RowChoice choice = new RowChoice(List.of());
     StepOutcome result = run(plan, commands, keyed, choice, active);
     serial.noteResult(result, active.keys());
+    active.statements().keepSkippedInsertEmpty(result, serial::mayReserve);
     long index = active.seenIndex();
     if (result instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -177,7 +180,7 @@ final class StepAttempts {
 
   /** A translation lacks the tables of a LOCK TABLE, and that of a DO block any trace of it. */
   private static void claimLockedTables(Execute execute, Plan plan, ActiveTransaction active) {
-    boolean sharesLock = plan.statements().stream().anyMatch(each -> each.analyzed().sharesLock());
+    boolean sharesLock = sharesLock(plan);
     for (StatementCall call : execute.calls()) {
       if (sharesLock || (plan.hasProgram() && DO.matcher(call.sql()).find())) {
         LOCK.matcher(call.sql())
@@ -185,6 +188,15 @@ final class StepAttempts {
             .forEach(lock -> active.statements().claimTablesIn(lock.group(1)));
       }
     }
+  }
+
+  private static boolean sharesLock(Plan plan) {
+    for (Plan.Statement statement : plan.statements()) {
+      if (statement.analyzed().sharesLock()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean readsCurrentValue(Plan plan) {
@@ -202,7 +214,7 @@ final class StepAttempts {
     boolean isPlaceholder = false;
     try {
       long given = OpenTransaction.firstKeyOf(step.seen());
-      Plan plan = planner.plan(execute, transaction);
+      Plan plan = planner.plan(execute, null, transaction);
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }
@@ -327,9 +339,7 @@ final class StepAttempts {
       active.statements().expectChoice(choice);
     }
     StepOutcome result;
-    if (lock == null
-        && keyed == null
-        && plan.statements().stream().anyMatch(each -> each.analyzed().sharesLock())) {
+    if (lock == null && keyed == null && sharesLock(plan)) {
       RowLock shared =
           commands.size() == 1 && !active.isConfinedToSnapshot()
               ? plan.statements().get(0).analyzed().sharedRows()

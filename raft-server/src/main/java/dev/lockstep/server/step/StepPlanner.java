@@ -25,11 +25,13 @@ import dev.lockstep.server.transaction.Translation;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
 import dev.lockstep.sql.facts.rows.RowAccesses;
+import dev.lockstep.sql.file.TableStatistics;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.routine.Op;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,24 +52,37 @@ final class StepPlanner {
     this.permissions = permissions;
   }
 
-  /** Plans a request under the schema that the transaction sees, and checks its permissions. */
-  Plan plan(Execute execute, OpenTransaction transaction)
+  /**
+   * Plans a request under the schema that the transaction sees, and checks its permissions.
+   *
+   * @param early the request's early plan, which serves unless the schema has changed; may be null
+   */
+  Plan plan(Execute execute, EarlyPlan early, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     TransactionSchema schema = transaction.active().schema();
-    StatementAnalyzer analyzer = traits.analyzer();
+    StatementAnalyzer analyzer = traits.analyzer(execute);
     Translation.Translator translator = other -> translate(execute, other);
     int version = schema.beginPlan(analyzer);
+    boolean isPlanned = early != null && early.plan().schemaVersion() == version;
     List<Analysis> analyses;
     try {
-      BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
-          texts -> schema.analyze(analyzer, texts);
-      analyses = new BatchAnalysis<>(traits, permissions, own).of(execute);
+      if (isPlanned) {
+        analyses = List.of(early.analysis());
+        permissions.check(analyses);
+      } else {
+        BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
+            texts -> schema.analyze(analyzer, texts);
+        analyses = new BatchAnalysis<>(traits, permissions, own).of(execute);
+      }
     } catch (RefusedException e) {
       // The refusal may become a step, because the client learns about the schema from it.
       schema.plan(analyzer, translator, version, translationOf(e));
       throw e;
     }
-    Plan plan = planOf(execute, analyses);
+    Plan plan = isPlanned ? early.plan() : planOf(execute, analyses);
+    if (plan.needsSteps() && !transaction.isInCall) {
+      throw StepwiseCalls.needed();
+    }
     if (!plan.writes()) {
       int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
       schema.plan(analyzer, translator, used, translationOf(plan));
@@ -79,7 +94,14 @@ final class StepPlanner {
     if (!locks.isEmpty()) {
       transaction.noteRowLockRequest();
     }
-    transaction.writes().add(analyses);
+    transaction.writes().add(analyses, permissions);
+    transaction.lastPlan = plan;
+    if (transaction.deferring != null || plan.has(Op.OnDeferred.class)) {
+      transaction.deferring = execute;
+    }
+    if (plan.has(Op.SetDeferred.class)) {
+      transaction.active().statements().expectHiddenEffects();
+    }
     return plan;
   }
 
@@ -102,6 +124,10 @@ final class StepPlanner {
     List<StatementCall> calls = new ArrayList<>(plan.statements().size());
     int hash = 0;
     for (Plan.Statement statement : plan.statements()) {
+      if (!calls.isEmpty() && TableStatistics.followsDdl(statement.call().sql())) {
+        // A database's first statistics add such parts, but give the DDL no other meaning.
+        continue;
+      }
       AnalyzedStatement analyzed = statement.analyzed();
       calls.add(statement.call());
       hash =
@@ -144,11 +170,12 @@ final class StepPlanner {
         || active.definesSchema()) {
       return null;
     }
+    StatementAnalyzer analyzer = traits.analyzer(execute);
     try {
       Analysis analysis =
           new TypedAnalysis(traits, execute)
               .<RuntimeException, RuntimeException>of(
-                  call, text -> analyzeEarly(text, request, active));
+                  call, text -> analyzeEarly(text, analyzer, request, active));
       return analysis == null
               || analysis.statements().size() != 1
               || analysis.statements().get(0).access() != null
@@ -160,9 +187,9 @@ final class StepPlanner {
   }
 
   /** Returns null for a new definition, whose author's rights have not been checked yet. */
-  private Analysis analyzeEarly(String text, Request request, ActiveTransaction active)
+  private Analysis analyzeEarly(
+      String text, StatementAnalyzer analyzer, Request request, ActiveTransaction active)
       throws StatementException, SQLException {
-    StatementAnalyzer analyzer = traits.analyzer();
     Analysis known = analyzer.cached(text);
     if (known != null || StatementAnalyzer.defines(text)) {
       return known;

@@ -78,19 +78,24 @@ public final class StepRequests {
     EarlyPlan earlyPlan = planner.planEarly(request, execute, active);
     SequenceSteps sequences =
         new SequenceSteps(database, writes.draws(), request, execute.calls(), active);
+    sequences.adopt(transaction.numbersOfCall);
     try {
       ServerMessage answer =
           earlyPlan == null ? null : reserve(earlyPlan, sequences, active.isLong());
       if (answer != null) {
         return answer;
       }
-      Plan read = earlyPlan == null || earlyPlan.plan().writes() ? null : earlyPlan.plan();
+
       do {
-        answer = run(request, execute, sequences, read, transaction);
+        answer = run(request, execute, sequences, earlyPlan, transaction);
       } while (sequences.reserveLacking());
       return answer;
     } catch (SQLException e) {
       return analysisFailed(e);
+    } finally {
+      if (transaction.isInCall) {
+        transaction.numbersOfCall = sequences.ranges();
+      }
     }
   }
 
@@ -129,15 +134,16 @@ public final class StepRequests {
   /**
    * Runs the request once, with the given reserved sequence values.
    *
-   * @param read the request's plan if it is known to be a query, otherwise null
+   * @param earlyPlan null if the request has none
    */
   private ServerMessage run(
       Request request,
       Execute execute,
       SequenceSteps sequences,
-      Plan read,
+      EarlyPlan earlyPlan,
       OpenTransaction transaction)
       throws RefusedException {
+    Plan read = earlyPlan == null || earlyPlan.plan().writes() ? null : earlyPlan.plan();
     SystemQuery query = new SystemQuery(database, system, traits);
     Runnable interrupt =
         () -> {
@@ -145,7 +151,7 @@ public final class StepRequests {
           query.interrupt();
         };
     OpenTransaction.Locking<ServerMessage> step =
-        () -> attempts.step(request, interrupt, execute, sequences, transaction, query);
+        () -> attempts.step(request, interrupt, execute, earlyPlan, sequences, transaction, query);
     return inRequest(
         request,
         transaction,
@@ -199,7 +205,12 @@ public final class StepRequests {
         () -> {
           try {
             return Descriptions.of(
-                active.schema().describe(traits.analyzer(), describe.sql(), describe.statement()));
+                active
+                    .schema()
+                    .describe(
+                        traits.analyzer(describe.settings()),
+                        describe.sql(),
+                        describe.statement()));
           } catch (StatementException e) {
             return Failures.statement(e.error(), 0);
           }
@@ -207,10 +218,13 @@ public final class StepRequests {
   }
 
   /**
-   * Replays the requests that the transaction ran on another node, and rolls back if any result
-   * differs.
+   * Replays some of the requests that the transaction ran on another node, and rolls back if any
+   * result differs.
+   *
+   * @param end the position after the last of them
    */
-  ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
+  ServerMessage replay(
+      Request request, Resume resume, int begin, int end, OpenTransaction transaction)
       throws RefusedException {
     ActiveTransaction active = transaction.active();
     return inRequest(
@@ -221,7 +235,7 @@ public final class StepRequests {
           active.allow(resume.timeoutMillis());
           active.resume();
           attempts.refresh(request, active::cancel, NodeValueRule.PLACEHOLDER, active);
-          for (int i = 0; i < resume.steps().size(); i++) {
+          for (int i = begin; i < end; i++) {
             ScriptStep step = resume.steps().get(i);
             transaction.results().setPosition(i);
             if (request.isOver()
@@ -242,7 +256,8 @@ public final class StepRequests {
         });
   }
 
-  private ServerMessage inRequest(
+  /** Runs work as a request of the transaction, and repeats it after each wait for a lock. */
+  ServerMessage inRequest(
       Request request,
       OpenTransaction transaction,
       Runnable interrupt,

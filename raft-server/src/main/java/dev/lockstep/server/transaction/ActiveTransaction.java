@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -419,6 +420,11 @@ public final class ActiveTransaction {
         && count <= CERTAIN_STEPS_MAX
         && steps.list().get(count - 1).ranAt >= 0
         && commitsAtOnce();
+  }
+
+  /** Sets the result of the commit, if the transaction stands for an autocommit request. */
+  public void answerWith(CommandResult.Executed result) {
+    committer.answerWith(result);
   }
 
   /** Whether other transactions are waiting for this transaction's locks. */

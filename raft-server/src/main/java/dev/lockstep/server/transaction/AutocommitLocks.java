@@ -28,6 +28,9 @@ import java.util.function.Supplier;
  * <p>Confined to the thread that runs the write, except for {@link #close}.
  */
 public final class AutocommitLocks implements AutoCloseable {
+  /** What {@link #advance} returns if other work occupies the write connection. */
+  public static final CompletableFuture<?> WRITER_BUSY = CompletableFuture.completedFuture(null);
+
   private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
   /** A dry run may be slow only because the machine is busy. */
@@ -83,7 +86,7 @@ public final class AutocommitLocks implements AutoCloseable {
 
   /**
    * Takes the locks as far as it can. Returns null if the write may be proposed, and otherwise what
-   * to wait for before the next call. Blocks.
+   * to wait for before the next call. After {@link #WRITER_BUSY}, that is the log. Blocks.
    *
    * @param schemaVersion the version under which the write was analysed
    */
@@ -112,9 +115,23 @@ public final class AutocommitLocks implements AutoCloseable {
     long index = context.replica.appliedIndex();
     ExecuteCommand built = command.get();
     StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
-    RowWatch.Needs needs = findNeeds(built, ranges, schemaVersion, limit);
-    if (needs == null) {
-      return AT_ONCE;
+    RowWatch.Needs needs = RowWatch.Needs.UNKNOWN;
+    if (!ranges.hasHiddenEffects()) {
+      LockingClauses.Search locked = clauses.get().search(context.analyzer);
+      DryRun run = DryRun.watched(registry, built, ranges, locked, schemaVersion, limit);
+      if (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
+        // The work that occupies the connection may need these rows.
+        locks.release(owner, mode -> true);
+        return WRITER_BUSY;
+      } else if (run.verdict() == DryRun.Verdict.LONG && ++slowDryRuns < DRY_RUNS_MAX) {
+        return AT_ONCE;
+      }
+      needs =
+          switch (run.verdict()) {
+            case SHORT -> run.needs();
+            case LONG -> predictedNeeds();
+            default -> RowWatch.Needs.UNKNOWN;
+          };
     }
     passesRows = !needs.isExact();
     if (!passesRows && !locks.isTaken(owner, needs.all())) {
@@ -129,20 +146,23 @@ public final class AutocommitLocks implements AutoCloseable {
     return rows == null ? AT_ONCE : rows.outcome();
   }
 
-  /** Returns null if the dry run must be repeated. */
-  private RowWatch.Needs findNeeds(
-      ExecuteCommand built, StepRanges ranges, int schemaVersion, ValueLimit limit)
-      throws SQLException, TransactionLostException {
-    if (ranges.hasHiddenEffects()) {
-      return RowWatch.Needs.UNKNOWN;
+  /**
+   * Locks the whole footprint if it is free, in place of {@link #advance}. Otherwise closes the
+   * locks and returns false. May block to analyse SQL.
+   */
+  public boolean lockOrClose() throws SQLException {
+    LockManager locks = context.locks;
+    LockOwner owner = write.owner();
+    write.locksItself();
+    boolean isFree = locks.acquireInTurn(owner, write.footprint()) == null;
+    if (isFree) {
+      locks.acquireAtOnce(owner, write.footprint());
+      isFree = !locks.isTaken(owner, write.footprint());
     }
-    LockingClauses.Search locked = clauses.get().search(context.analyzer);
-    DryRun run = DryRun.watched(registry, built, ranges, locked, schemaVersion, limit);
-    return switch (run.verdict()) {
-      case SHORT -> run.needs();
-      case REFUSED -> RowWatch.Needs.UNKNOWN;
-      case LONG, WRITER_BUSY -> ++slowDryRuns < DRY_RUNS_MAX ? null : predictedNeeds();
-    };
+    if (!isFree) {
+      close();
+    }
+    return isFree;
   }
 
   private RowWatch.Needs predictedNeeds() throws SQLException {

@@ -86,6 +86,9 @@ final class Committer {
    */
   private boolean limitedValues;
 
+  /** The result of the entry, which the session keeps for a retry. */
+  private CommandResult answer = CommandResult.Done.INSTANCE;
+
   /** The encoded log entry of the commit, or null if it has not been proposed. */
   private volatile byte[] proposed;
 
@@ -116,6 +119,15 @@ final class Committer {
   void note(StepCost cost) {
     needsExactState |= cost.loops() == Loops.RECURSIVE;
     limitedValues |= cost.valueLimit().isLower();
+  }
+
+  /**
+   * Makes the commit answer an autocommit request. Its client does not expect 40001, so conflicts
+   * must show before the proposal, while the leader can still begin anew.
+   */
+  void answerWith(CommandResult.Executed result) {
+    answer = result;
+    needsExactState = true;
   }
 
   /** Returns the digest of the triggers and views with which the statements last ran. */
@@ -165,13 +177,14 @@ final class Committer {
             context.database,
             by,
             sequence,
-            start.clockMillis(),
+            start.clock(),
             start.seed(),
             /* seenIndex= */ 0,
             hasBudget ? OperationBudget.afterSteps(steps.operations()) : fuel(),
             start.foreignKeys(),
             script,
-            steps.schema.triggerDigest());
+            steps.schema.triggerDigest(),
+            answer);
     if (!session.isLong()) {
       captured = new AppliedChanges.Captured(steps.reads(), steps.changes(), steps.validAt());
     }
@@ -180,7 +193,7 @@ final class Committer {
     propose(
         encode(command),
         worthKeeping && !steps.definesSchema() && leaderSteps.isEmpty() && !uncertified.needRerun()
-            ? CommandResult.Done.INSTANCE
+            ? answer
             : null,
         proposer);
   }

@@ -124,9 +124,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
     SqliteWriter writer = access.connection().writer();
     ScriptContext script =
         new ScriptContext(
-            write.clockMillis(),
-            write.seed(),
-            context.replica.sessions().valuesOf(write.session()));
+            write.clock(), write.seed(), context.replica.sessions().valuesOf(write.session()));
     new SchemaDependencies(access, schemaVersion).guard(script);
     script.observeParts(locked == null ? null : locked.on(writer));
     long deadline = System.nanoTime() + NANOS_MAX;
@@ -173,7 +171,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
   private static RowWatch.Needs needsOf(RowWatch watch, CommandResult result, StepRanges ranges)
       throws SQLException {
     try {
-      return watch.needs(result, ranges.reads(), ranges.coarseChanges());
+      return watch.needs(result, ranges.reads(), ranges::coarseChanges);
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;

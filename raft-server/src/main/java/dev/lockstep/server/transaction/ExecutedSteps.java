@@ -7,6 +7,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -86,6 +87,11 @@ final class ExecutedSteps {
   /** Names the text that the client has sent for the next step. */
   void expect(String sql) {
     clientSql = clientTexts.computeIfAbsent(sql, first -> sql);
+  }
+
+  /** Whether the client's text for the next step is a TRUNCATE. */
+  boolean expectsTruncate() {
+    return clientSql != null && StatementShape.of(clientSql).word(0).equals("TRUNCATE");
   }
 
   /** Describes the request in progress as the cause of a conflict. */

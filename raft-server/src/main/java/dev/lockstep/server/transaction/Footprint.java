@@ -31,6 +31,7 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
       StatementCommand statement = write.statements().get(i);
       if (StepRanges.writes(statement)) {
         changes.addAll(write.ranges().get(i).changesOfStoredRows(statement.call().parameterRows()));
+        changes.addAll(write.ranges().get(i).possibleClaims());
       }
     }
     return new Footprint(write.reads(), changes);

@@ -105,11 +105,29 @@ final class FoundRows {
   }
 
   /**
-   * Runs a write.
+   * Returns the work that runs a write. May block, so call it without the write connection.
    *
    * @param choice carries a digest of the rows to the next leader, which must find the same
    */
-  StepOutcome run(WriterWorkspace workspace, NewStep step, RowChoice choice)
+  WriterStep prepare(NewStep step, RowChoice choice) throws SQLException {
+    SearchedWrite write = searchedWriteOf(step.ranges());
+    boolean mayBeTruncate = step.ranges().isCall() || (write != null && !write.isByKey());
+    if (mayBeTruncate && steps.expectsTruncate()) {
+      // It must leave no row, but keeps no insert waiting. So the commit has to search again.
+      return WriterWorkspace::run;
+    }
+    String sql = write == null ? null : write.rowByRow();
+    StepRanges rowByRow =
+        sql == null ? null : session.ranges.analyse(withSql(step, sql, 0).statements());
+    return (workspace, same) -> run(workspace, same, rowByRow, choice);
+  }
+
+  private static SearchedWrite searchedWriteOf(StepRanges step) {
+    return step.canCapture() ? step.ranges().get(0).searchedWrite() : null;
+  }
+
+  private StepOutcome run(
+      WriterWorkspace workspace, NewStep step, StepRanges rowByRow, RowChoice choice)
       throws SQLException,
           TransactionAbortedException,
           Interrupted,
@@ -119,7 +137,7 @@ final class FoundRows {
     if (ranges.isCall() && uncertified.areAllowed()) {
       return runCall(workspace, step);
     }
-    SearchedWrite write = ranges.canCapture() ? ranges.ranges().get(0).searchedWrite() : null;
+    SearchedWrite write = searchedWriteOf(ranges);
     if (write != null && write.isByKey()) {
       StepOutcome outcome = workspace.run(step);
       if (countOf(outcome) == 0 && uncertified.areAllowed()) {
@@ -136,7 +154,7 @@ final class FoundRows {
     if (choice.isMade() && !choice.rows().equals(found)) {
       throw session.conflictOfRequest(ranges.reads());
     }
-    StepOutcome outcome = runAmong(workspace, step, search);
+    StepOutcome outcome = runAmong(workspace, step, rowByRow, search);
     choice.make(Map.of(write.table(), found.get(0).keys()));
     return outcome;
   }
@@ -165,7 +183,13 @@ final class FoundRows {
     return search;
   }
 
-  private StepOutcome runAmong(WriterWorkspace workspace, NewStep step, Search search)
+  /**
+   * Runs a write whose rows are known.
+   *
+   * @param rowByRow the ranges of {@link SearchedWrite#rowByRow}, or null
+   */
+  private StepOutcome runAmong(
+      WriterWorkspace workspace, NewStep step, StepRanges rowByRow, Search search)
       throws SQLException,
           TransactionAbortedException,
           Interrupted,
@@ -180,12 +204,20 @@ final class FoundRows {
       return workspace.run(step);
     }
     boolean relies = uncertified.areAllowed();
+    // Without a condition, a DELETE would show no rows to the update hook, and so lock none.
+    StepRanges visiting = rowByRow == null ? null : session.ranges.current(rowByRow);
+    boolean visitsRows = visiting != null && visiting.canCapture();
     // Without its subqueries the write may get another plan, whose order the client must see.
-    boolean runsWeaker = relies && search.executions == 1 && search.write.dropsSubqueries();
+    boolean runsWeaker =
+        relies && search.executions == 1 && (visitsRows || search.write.dropsSubqueries());
+    NewStep analysed =
+        runsWeaker && visitsRows
+            ? step.with(new StepRanges(step.statements(), visiting.ranges()))
+            : step;
     StepOutcome outcome;
     locks.setLocksReads(!relies);
     try {
-      outcome = workspace.run(withSql(step, runsWeaker ? weaker : step.sql(), more));
+      outcome = workspace.run(withSql(analysed, runsWeaker ? weaker : step.sql(), more));
     } finally {
       locks.setLocksReads(true);
     }
@@ -204,11 +236,16 @@ final class FoundRows {
   }
 
   /** Returns the number of rows that a recorded write has changed, or -1. */
-  private static long countOf(StepOutcome outcome) {
-    return outcome instanceof Recorded
-            && outcome.result() instanceof CommandResult.Executed executed
-        ? Arrays.stream(executed.results().get(0).updateCounts()).sum()
-        : -1;
+  static long countOf(StepOutcome outcome) {
+    if (!(outcome instanceof Recorded
+        && outcome.result() instanceof CommandResult.Executed executed)) {
+      return -1;
+    }
+    long sum = 0;
+    for (long count : executed.results().get(0).updateCounts()) {
+      sum += count;
+    }
+    return sum;
   }
 
   /** Finds the rows of a program's writes in a trial run, and then runs it with them. */

@@ -90,8 +90,7 @@ final class PartialReplayWorkspace extends WriterWorkspace {
       rethrowFromHook(run.result());
       ExecutedStep taken = run.taken();
       boolean succeeded = taken != null && run.result() instanceof CommandResult.Executed;
-      RowWatch.Needs rows =
-          rowsOf(watch, run, reads, watch == null ? List.of() : ranges.coarseChanges());
+      RowWatch.Needs rows = rowsOf(watch, run, reads, ranges::coarseChanges);
       if (succeeded) {
         capture.afterRun();
         inPlace = !capture.wantsUndo();

@@ -40,25 +40,17 @@ final class RangeRenewal {
     this.followed = context.writer.schema().definitions();
   }
 
-  /** Finds the ranges of a new request. They are unknown for a moment while DDL is applied. */
+  /** Finds the ranges of a new request. */
   StepRanges ofRequest(List<StatementCommand> statements) throws SQLException {
     requestVersion = context.writer.schema().version();
     return analyse(statements);
   }
 
-  /** Like {@link #ofRequest}, for a caller whose lock on the write connection keeps DDL out. */
-  StepRanges ofRequestOnWriter(List<StatementCommand> statements) throws SQLException {
-    context.awaitAnalyzer();
-    return ofRequest(statements);
-  }
-
   /** Returns ranges of the request in progress as they are now. Call on the write connection. */
   StepRanges current(StepRanges request) throws SQLException {
-    if (requestVersion == context.writer.schema().version()) {
-      return request;
-    }
-    context.awaitAnalyzer();
-    return analyse(request.statements());
+    return requestVersion == context.writer.schema().version()
+        ? request
+        : analyse(request.statements());
   }
 
   StepRanges analyse(List<StatementCommand> statements) throws SQLException {
@@ -101,7 +93,6 @@ final class RangeRenewal {
   }
 
   private boolean renewSteps(Definitions.Difference difference) throws SQLException, Interrupted {
-    context.awaitAnalyzer();
     boolean areKnown = true;
     for (ExecutedStep step : steps.list()) {
       boolean hasRanges = step.ranges != null || !step.reads.isEmpty();

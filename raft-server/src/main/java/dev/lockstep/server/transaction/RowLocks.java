@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -102,10 +101,11 @@ final class RowLocks {
   /** Records that the transaction holds these locks. */
   void noteLocked(List<Lock> locks) {
     if (isReadCommitted) {
-      locks.stream()
-          .map(lock -> lock.range().table())
-          .filter(Objects::nonNull)
-          .forEach(tables::add);
+      for (Lock lock : locks) {
+        if (lock.range().table() != null) {
+          tables.add(lock.range().table());
+        }
+      }
     }
   }
 
@@ -153,9 +153,11 @@ final class RowLocks {
     List<Lock> kept = new ArrayList<>(needs.kept().size());
     hasGaps |= !needs.isExact();
     // A range stands for many rows, so it must not be the lock that finds no room.
-    needs.kept().stream()
-        .filter(lock -> !lock.range().isOneRow() && rows.size() < 2 * ROWS_MAX && rows.add(lock))
-        .forEach(kept::add);
+    for (Lock lock : needs.kept()) {
+      if (!lock.range().isOneRow() && rows.size() < 2 * ROWS_MAX && rows.add(lock)) {
+        kept.add(lock);
+      }
+    }
     for (Lock lock : needs.kept()) {
       if (lock.isNewKey() ? newKeys++ < ROWS_MAX : rows.size() < ROWS_MAX && rows.add(lock)) {
         kept.add(lock);

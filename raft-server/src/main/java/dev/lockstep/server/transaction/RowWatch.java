@@ -1,17 +1,19 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RowCapture;
+import dev.lockstep.sql.facts.rows.SkippedInsert;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Watches one run of a write at READ COMMITTED, and tells which row locks it needs. Confined to the
@@ -30,12 +32,16 @@ final class RowWatch implements AutoCloseable {
     static final Needs UNKNOWN = new Needs(List.of(), List.of(), false);
 
     List<Lock> all() {
+      if (awaited.isEmpty()) {
+        return kept;
+      }
       List<Lock> all = new ArrayList<>(kept);
       all.addAll(awaited);
       return all;
     }
   }
 
+  private final StepRanges write;
   private final RowCapture capture;
   private final boolean foreignKeys;
   private final SnapshotReaders readers;
@@ -55,6 +61,7 @@ final class RowWatch implements AutoCloseable {
       boolean foreignKeys,
       SnapshotReaders readers,
       Predicate<String> hasOwnRows) {
+    this.write = write;
     this.readers = readers;
     this.hasOwnRows = hasOwnRows;
     this.capture = new RowCapture(writer, write.ranges(), write.appendedTables(), this::committed);
@@ -66,28 +73,51 @@ final class RowWatch implements AutoCloseable {
    *
    * @param changes ranges that hold all changes
    */
-  Needs needs(CommandResult result, List<KeyRange> reads, List<KeyRange> changes)
+  Needs needs(CommandResult result, List<KeyRange> reads, Supplier<List<KeyRange>> changes)
       throws SQLException {
-    List<Lock> awaited = missesRow(result) ? locksOf(capture.lookedUp(reads)) : List.of();
+    RowCapture.Rows met = missesRow(result) ? capture.lookedUp(reads) : null;
+    List<Lock> awaited = met == null ? List.of() : locksOf(met);
     if (!(result instanceof CommandResult.Executed)) {
       return new Needs(List.of(), awaited, true);
     }
     RowCapture.Rows rows = capture.finish(changes, foreignKeys);
-    return new Needs(locksOf(rows), awaited, rows.isExact());
+    List<Lock> kept = locksOf(rows);
+    if (met != null && met.changed().size() == 1 && isUpsertOfOneRow()) {
+      addStored(LockMode.CHANGED_ROW, met.changed(), kept);
+    }
+    return new Needs(kept, awaited, rows.isExact());
+  }
+
+  private boolean isUpsertOfOneRow() {
+    SkippedInsert insert =
+        write.canCapture() && write.parameterRows().size() == 1
+            ? SkippedInsert.of(write.statements().get(0).call().sql())
+            : null;
+    return insert != null && insert.locksItsRow();
   }
 
   private static boolean missesRow(CommandResult result) {
-    return !(result instanceof CommandResult.Executed executed)
-        || executed.results().stream()
-            .flatMapToLong(each -> Arrays.stream(each.updateCounts()))
-            .anyMatch(count -> count == 0);
+    if (!(result instanceof CommandResult.Executed executed)) {
+      return true;
+    }
+    for (StatementResult statement : executed.results()) {
+      for (long count : statement.updateCounts()) {
+        if (count == 0) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private List<Lock> locksOf(RowCapture.Rows rows) throws SQLException {
     List<Lock> locks = new ArrayList<>();
     addStored(LockMode.CHANGED_ROW, rows.changed(), locks);
     addStored(LockMode.SHARED_ROW, rows.parents(), locks);
-    rows.newKeys().forEach(key -> locks.add(Lock.newKey(key)));
+    for (KeyRange key : rows.newKeys()) {
+      // What a row claims under an exclusion constraint is a range, which cannot be hashed.
+      locks.add(key.isOneRow() ? Lock.newKey(key) : Lock.newPeriod(key));
+    }
     return locks;
   }
 

@@ -65,8 +65,11 @@ final class SnapshotReader implements AutoCloseable {
    * Begins an SQLite read transaction, so that this connection keeps seeing the data that is
    * committed now.
    */
-  void pin() throws SQLException {
+  void pin(boolean isForOneRequest) throws SQLException {
     pinnedNanos = System.nanoTime();
+    if (isForOneRequest) {
+      reader.beginOneRequest();
+    }
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
       // Create a new runner, because the old one has cached result columns for the previous schema.

@@ -34,6 +34,15 @@ final class SnapshotReaders implements AutoCloseable {
    * with {@link #giveBack}.
    */
   SnapshotReader take() throws SQLException {
+    return take(false);
+  }
+
+  /** Like {@link #take}, but cheaper. An interrupt lasts until the connection is given back. */
+  SnapshotReader takeForOneRequest() throws SQLException {
+    return take(true);
+  }
+
+  private SnapshotReader take(boolean isForOneRequest) throws SQLException {
     Path file = replica.currentFile();
     SnapshotReader reader;
     synchronized (this) {
@@ -46,7 +55,7 @@ final class SnapshotReaders implements AutoCloseable {
         reader = null;
       }
       reader = reader == null ? new SnapshotReader(file, replica.readerCaches()) : reader;
-      reader.pin();
+      reader.pin(isForOneRequest);
       return reader;
     } catch (SQLException | RuntimeException | Error e) {
       end(reader, false);

@@ -132,7 +132,7 @@ final class SnapshotWorkspace implements Workspace {
     try {
       return work(
           () -> {
-            setCandidate(context.readers.take());
+            setCandidate(context.readers.takeForOneRequest());
             takeCandidate();
             return plannedHolds() ? runTranslated(step, reads) : new NeedsWriter();
           });

@@ -2,8 +2,10 @@ package dev.lockstep.server.transaction;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RangeIndex;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -21,8 +23,7 @@ import java.util.regex.Pattern;
  * <p>Steps are named by their positions. Confined to the thread that runs the transaction.
  */
 final class StepDependencies {
-  /** A false match only costs time. */
-  private static final Pattern NAMES_ROWID = Pattern.compile("(?i)rowid|\\boid\\b");
+  private static final Pattern OID = Pattern.compile("\\boid\\b");
 
   /** A step with more reads is not searched for one that it has changed. */
   private static final int SEARCHED_READS_MAX = 64;
@@ -191,14 +192,27 @@ final class StepDependencies {
     }
     Set<String> appended = statement.appendedTables();
     Set<String> tables = appended.isEmpty() || !statement.dependsOnRowids() ? Set.of() : appended;
-    if (appendedTables.isEmpty() || !isStandardMode || !namesRowid(statement)) {
+    if (appendedTables.isEmpty() || !isStandardMode) {
       return tables;
     }
-    return Sets.union(tables, Sets.filter(appendedTables, statement::seesRowidsOf));
+    Set<String> seen = new HashSet<>(0);
+    for (String table : appendedTables) {
+      if (statement.seesRowidsOf(table)) {
+        seen.add(table);
+      }
+    }
+    return seen.isEmpty() || !namesRowid(statement) ? tables : Sets.union(tables, seen);
   }
 
+  /** A false match only costs time. */
   private static boolean namesRowid(StepRanges step) {
-    return Iterables.any(step.statements(), each -> NAMES_ROWID.matcher(each.call().sql()).find());
+    for (StatementCommand statement : step.statements()) {
+      String sql = SqlNames.lower(statement.call().sql());
+      if (sql.contains("rowid") || (sql.contains("oid") && OID.matcher(sql).find())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

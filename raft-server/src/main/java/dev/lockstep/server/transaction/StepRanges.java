@@ -110,17 +110,6 @@ record StepRanges(
     return false;
   }
 
-  /** Whether a query or write has no key ranges. */
-  boolean hasUnknownRanges() {
-    for (int i = 0; i < ranges.size(); i++) {
-      Kind kind = statements.get(i).kind();
-      if (ranges.get(i).isOpaque() && (kind == Kind.QUERY || kind == Kind.CHANGE)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   boolean returnsRows() {
     return Iterables.any(statements, each -> each.rows() != StatementCommand.Rows.NONE);
   }
@@ -230,6 +219,9 @@ record StepRanges(
 
   /** Returns the tables in which SQLite may assign rowids to rows that these statements insert. */
   Set<String> appendedTables() {
+    if (ranges.size() == 1 && ranges.get(0).appendedTables().isEmpty()) {
+      return Set.of();
+    }
     Set<String> tables = new HashSet<>(0);
     for (int i = 0; i < ranges.size(); i++) {
       if (!ranges.get(i).appendedTables().isEmpty()) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -120,6 +121,11 @@ public final class StepRouter {
     if (next.mayHang()) {
       longWork.noteMayHang();
     }
+  }
+
+  /** Makes all later steps see the next one, whose effects no key range describes. */
+  public void expectHiddenEffects() {
+    session.becomeLong(LongReason.HIDDEN_EFFECTS);
   }
 
   /** Names the text that the client has sent for the next step, for reports of conflicts. */
@@ -304,6 +310,11 @@ public final class StepRouter {
     committer.leaderSteps().add(steps.count() - 1);
   }
 
+  /** See {@link UncertifiedSteps#keepSkippedInsertEmpty}. Call right after the step. */
+  public void keepSkippedInsertEmpty(StepOutcome outcome, Predicate<String> reservesKeys) {
+    uncertified.keepSkippedInsertEmpty(outcome, reservesKeys);
+  }
+
   /**
    * Takes back the query that has just run, whose result the client must not have seen. Its locks
    * stay.
@@ -341,8 +352,8 @@ public final class StepRouter {
     longWork.expect(statements);
     StepOutcome outcome;
     try {
-      NewStep step =
-          new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost);
+      StepRanges ranges = session.ranges.ofRequest(statements);
+      NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), cost);
       if (step.ranges().writes()) {
         locks.rows.prepare();
       }
@@ -394,10 +405,7 @@ public final class StepRouter {
   private StepOutcome routeWrite(NewStep step)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     return withRoutineLocks(
-        step,
-        foundRows == null
-            ? WriterWorkspace::run
-            : (workspace, same) -> foundRows.run(workspace, same, routineChoice));
+        step, foundRows == null ? WriterWorkspace::run : foundRows.prepare(step, routineChoice));
   }
 
   /**
@@ -490,21 +498,6 @@ public final class StepRouter {
         snapshot.dropSnapshot();
       }
     }
-  }
-
-  /**
-   * Finds the key ranges of a step. They are unknown for a moment while DDL or new statistics are
-   * applied. A write would then make the transaction long for good, and a query would replay all
-   * its writes. So these ask again under the writer's lock, which keeps DDL out.
-   */
-  private StepRanges rangesOf(List<StatementCommand> statements)
-      throws SQLException, TransactionLostException, LockWaitException, Interrupted {
-    StepRanges ranges = session.ranges.ofRequest(statements);
-    boolean matters = ranges.writes() || (steps.wrote() && !session.isCheap());
-    if (session.isLong() || !matters || !ranges.hasUnknownRanges()) {
-      return ranges;
-    }
-    return session.run(statements, () -> session.ranges.ofRequestOnWriter(statements));
   }
 
   /**

@@ -6,7 +6,6 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.LockManager;
-import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.facts.rows.KeyRange;
@@ -17,14 +16,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** The services and state that all transactions of a database share on the leader. Thread-safe. */
 final class TransactionContext {
-  private static final int ANALYZER_POLLS_MAX = 200;
-  private static final long ANALYZER_POLL_NANOS = 1_000_000;
-
   final String database;
   final Replica replica;
   final WriterAccess writer;
@@ -78,7 +73,7 @@ final class TransactionContext {
 
   ScriptContext newScript(TransactionStart start) {
     return new ScriptContext(
-        start.clockMillis(), start.seed(), replica.sessions().valuesOf(start.session()));
+        start.clock(), start.seed(), replica.sessions().valuesOf(start.session()));
   }
 
   /**
@@ -89,7 +84,7 @@ final class TransactionContext {
     if (rangesForTests != null) {
       return rangesForTests;
     }
-    return isAnalyzerCurrent() ? analyzer.ranges(sql) : StatementRanges.OPAQUE;
+    return isAnalyzerBehind() ? StatementRanges.OPAQUE : analyzer.ranges(sql);
   }
 
   /**
@@ -100,20 +95,13 @@ final class TransactionContext {
     if (rangesForTests != null) {
       return rangesForTests;
     }
-    StatementRanges known = isAnalyzerCurrent() ? analyzer.rangesIfKnown(sql) : null;
+    StatementRanges known = isAnalyzerBehind() ? null : analyzer.rangesIfKnown(sql);
     return known == null ? StatementRanges.OPAQUE : known;
   }
 
-  /** Waits briefly until the analyzer has the committed schema. */
-  void awaitAnalyzer() {
-    for (int i = 0; i < ANALYZER_POLLS_MAX && !isAnalyzerCurrent(); i++) {
-      Blocking.run(() -> LockSupport.parkNanos(ANALYZER_POLL_NANOS));
-    }
-  }
-
-  /** Whether the analyzer has the committed schema. It lags briefly after DDL. */
-  private boolean isAnalyzerCurrent() {
-    return analyzer.schemaVersion() == writer.schema().version();
+  /** Whether the analyzer still reads a file that a snapshot has replaced. */
+  private boolean isAnalyzerBehind() {
+    return writer.schema().version() > analyzer.schemaVersion();
   }
 
   /**

@@ -159,9 +159,9 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
    * Blocks while its commit is in the log, because the next holders of its rows must see that
    * commit.
    */
-  public void supersede(long clockMillis, long seed) {
+  public void supersede(long clock, long seed) {
     for (ActiveTransaction each : open.values()) {
-      if (each.start.clockMillis() == clockMillis && each.start.seed() == seed) {
+      if (each.start.clock() == clock && each.start.seed() == seed) {
         // If the resumption is the outdated one, this SQLSTATE makes the client resume once more.
         each.state()
             .endAfterCommit(

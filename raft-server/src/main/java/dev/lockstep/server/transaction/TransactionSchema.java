@@ -6,6 +6,7 @@ import dev.lockstep.sql.pipeline.SchemaDescriber;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
+import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlError;
@@ -43,6 +44,14 @@ public final class TransactionSchema {
       return inside(writer -> analyzer.analyzeBatchOn(writer.connection(), texts));
     }
     return analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+  }
+
+  /** Answers a routine's question about the schema that the transaction sees. */
+  public <T> T lookUp(StatementAnalyzer analyzer, StepClient.Lookup<T> lookup)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return transaction.definesSchema()
+        ? inside(writer -> analyzer.lookUpWith(writer, lookup))
+        : analyzer.lookUp(lookup);
   }
 
   /** Begins to plan a request, and returns the version of the committed schema at that time. */

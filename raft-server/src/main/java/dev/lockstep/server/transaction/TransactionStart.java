@@ -8,7 +8,7 @@ import dev.lockstep.server.execute.TransactionLimits;
  * The parameters that are fixed when a transaction begins.
  *
  * @param session the session, or {@link SessionId#NONE} if none has been opened yet
- * @param clockMillis the current time as all of the transaction's statements see it
+ * @param clock the current time as all of the transaction's statements see it
  * @param seed the random seed for all of the transaction's statements
  * @param foreignKeys whether foreign keys are enforced
  * @param limits the requested limits, which are capped at the node's limits
@@ -16,7 +16,7 @@ import dev.lockstep.server.execute.TransactionLimits;
  */
 public record TransactionStart(
     SessionId session,
-    long clockMillis,
+    long clock,
     long seed,
     TransactionMode mode,
     boolean foreignKeys,
@@ -26,23 +26,23 @@ public record TransactionStart(
   /** Creates the parameters of a transaction whose queries are certified. */
   public TransactionStart(
       SessionId session,
-      long clockMillis,
+      long clock,
       long seed,
       TransactionMode mode,
       boolean foreignKeys,
       TransactionLimits limits,
       Isolation isolation) {
-    this(session, clockMillis, seed, mode, foreignKeys, limits, isolation, true);
+    this(session, clock, seed, mode, foreignKeys, limits, isolation, true);
   }
 
   /** Creates the parameters of a serializable transaction. */
   public TransactionStart(
       SessionId session,
-      long clockMillis,
+      long clock,
       long seed,
       TransactionMode mode,
       boolean foreignKeys,
       TransactionLimits limits) {
-    this(session, clockMillis, seed, mode, foreignKeys, limits, Isolation.SERIALIZABLE, true);
+    this(session, clock, seed, mode, foreignKeys, limits, Isolation.SERIALIZABLE, true);
   }
 }

@@ -4,6 +4,8 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.inverted.Candidates;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +37,7 @@ public record Translation(List<StatementCall> calls, int traits, int guard, bool
     Translation translate(Analyzer analyzer) throws SQLException;
   }
 
-  /** Whether the other translation differs in its guard at most. */
+  /** Whether the other translation differs at most in its guard, inverted indexes and probes. */
   boolean meansSameAs(Translation other) {
     return traits == other.traits && areSame(calls, other.calls);
   }
@@ -67,10 +69,19 @@ public record Translation(List<StatementCall> calls, int traits, int guard, bool
     boolean same = some.size() == others.size();
     for (int i = 0; same && i < some.size(); i++) {
       same =
-          some.get(i).sql().equals(others.get(i).sql())
+          meaningOf(some.get(i).sql()).equals(meaningOf(others.get(i).sql()))
               && Arrays.deepEquals(
                   some.get(i).parameterRows().toArray(), others.get(i).parameterRows().toArray());
     }
     return same;
+  }
+
+  private static String meaningOf(String sql) {
+    return RoutineProgram.isProgram(sql)
+        ? RoutineProgram.parse(sql)
+            .withoutProbes()
+            .mapSql(part -> part.with(Candidates.without(part.text()), part.arguments()))
+            .text()
+        : Candidates.without(sql);
   }
 }

@@ -7,9 +7,11 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.SkippedInsert;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Lets a transaction at READ COMMITTED rely on its row locks instead of certification. A step whose
@@ -48,15 +50,19 @@ final class UncertifiedSteps {
       return false;
     }
     List<KeyRange> reads = query.reads();
-    boolean isByKey =
-        Iterables.all(reads, KeyRange::isOneRow) && !steps.neededBy(reads, Set.of()).isEmpty();
-    return !isByKey
-        && !mayShowChosenRowids(query, isLong)
-        && writesNeededBy(query).stream().noneMatch(write -> Subqueries.giveValuesTo(write.ranges));
+    BitSet needs = steps.neededBy(reads, Set.of());
+    if (needs.isEmpty()) {
+      return true;
+    } else if (Iterables.all(reads, KeyRange::isOneRow)) {
+      return false;
+    }
+    List<ExecutedStep> writes = writesAmong(needs);
+    return !mayShowChosenRowids(query, writes, isLong)
+        && writes.stream().noneMatch(write -> Subqueries.giveValuesTo(write.ranges));
   }
 
-  private List<ExecutedStep> writesNeededBy(StepRanges query) {
-    BitSet needs = steps.neededBy(query.reads(), Set.of());
+  /** Returns the writes that a step needs, given those that it needs directly. */
+  private List<ExecutedStep> writesAmong(BitSet needs) {
     return steps.dependencies().withTheirNeeds(needs, new BitSet(0)).stream()
         .mapToObj(steps.list()::get)
         .filter(step -> step.ranges != null)
@@ -65,7 +71,11 @@ final class UncertifiedSteps {
 
   /** Whether a statement's result may have a rowid that SQLite will choose anew at the commit. */
   boolean mayShowChosenRowids(StepRanges query, boolean isLong) {
-    List<ExecutedStep> writes = writesNeededBy(query);
+    return mayShowChosenRowids(query, writesAmong(steps.neededBy(query.reads(), Set.of())), isLong);
+  }
+
+  private static boolean mayShowChosenRowids(
+      StepRanges query, List<ExecutedStep> writes, boolean isLong) {
     return writes.stream()
         .flatMap(write -> write.appendedTables.stream())
         .distinct()
@@ -132,6 +142,33 @@ final class UncertifiedSteps {
         && last().certify == null
         && !mayShowChosenRowids(step, isLong)) {
       leaveOutLast(0);
+    }
+  }
+
+  /**
+   * If the last step is an INSERT that has changed nothing, keeps it from inserting at the commit.
+   *
+   * @param reservesKeys whether a table's keys are reserved, so that no later step depends on what
+   *     a skipped row has done to its counter
+   */
+  void keepSkippedInsertEmpty(StepOutcome outcome, Predicate<String> reservesKeys) {
+    if (FoundRows.countOf(outcome) != 0 || !areAllowed()) {
+      return;
+    }
+    ExecutedStep last = last();
+    if (last.certify != null
+        || last.ranges == null
+        || !last.ranges.canCapture()
+        || last.ranges.ranges().get(0).usesSequences()
+        || !Iterables.all(
+            last.changes, change -> change.isCounter() && reservesKeys.test(change.table()))) {
+      return;
+    }
+    String sql = last.step.statements().get(0).call().sql();
+    SkippedInsert insert = SkippedInsert.of(sql);
+    String empty = insert == null ? null : insert.withoutRows();
+    if (empty != null && LockingStep.fits(empty) && steps.reserve(empty.length() - sql.length())) {
+      rewriteLast(empty, sql, last.ranges);
     }
   }
 

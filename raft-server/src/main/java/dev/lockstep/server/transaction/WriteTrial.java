@@ -61,7 +61,7 @@ public final class WriteTrial implements AutoCloseable {
         transactions.begin(
             new TransactionStart(
                 command.session(),
-                command.clockMillis(),
+                command.clock(),
                 command.seed(),
                 TransactionMode.QUEUED,
                 command.foreignKeys(),

@@ -357,7 +357,7 @@ final class WriterSession {
    * Rolls back the write connection, and begins a new SQLite transaction on the committed state.
    */
   void restart() throws SQLException {
-    access.begin(this, start.foreignKeys());
+    access.beginMarked(this, start.foreignKeys());
     ran.clear();
     invalid = false;
     progress.restart();
@@ -383,6 +383,9 @@ final class WriterSession {
     }
     if (!isOpen()) {
       restart();
+    }
+    if (isLong || !ran.isEmpty()) {
+      access.unmark();
     }
     if (steps.schema.hasModeChanged()) {
       throw conflictOfRequest(List.of());
@@ -532,6 +535,7 @@ final class WriterSession {
     if (missing.isEmpty()) {
       return;
     }
+    access.unmark();
     context.counters.count(Event.REPLAY);
     StepDependencies dependencies = steps.dependencies();
     long began = System.nanoTime();
@@ -540,7 +544,7 @@ final class WriterSession {
       try (RowWatch watch = affected.get(i) ? watch(step.ranges) : null) {
         CommandResult result = renews ? renew(i, step) : runAgain(i, step);
         if (watch != null) {
-          locks.rows.follow(watch.needs(result, List.of(), step.ranges.coarseChanges()));
+          locks.rows.follow(watch.needs(result, List.of(), step.ranges::coarseChanges));
         }
       }
       if (renews) {

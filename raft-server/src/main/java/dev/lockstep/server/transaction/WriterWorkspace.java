@@ -26,6 +26,7 @@ import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -140,7 +141,7 @@ abstract class WriterWorkspace implements Workspace {
     try (RowWatch watch = session.watch(step.ranges())) {
       Run run = execute(step, step.ranges(), reads);
       rethrowFromHook(run.result());
-      RowWatch.Needs rows = rowsOf(watch, run, reads, changes);
+      RowWatch.Needs rows = rowsOf(watch, run, reads, () -> changes);
       locks.lockRows(rows);
       context.writer.connection().releaseSavepoint();
       if (run.taken == null) {
@@ -156,7 +157,8 @@ abstract class WriterWorkspace implements Workspace {
   }
 
   /** Returns the row locks that a run needs. Call before it is undone. */
-  RowWatch.Needs rowsOf(RowWatch watch, Run run, List<KeyRange> reads, List<KeyRange> changes)
+  RowWatch.Needs rowsOf(
+      RowWatch watch, Run run, List<KeyRange> reads, Supplier<List<KeyRange>> changes)
       throws SQLException {
     if (watch == null || run.taken == null) {
       return RowWatch.Needs.NONE;
@@ -222,7 +224,7 @@ abstract class WriterWorkspace implements Workspace {
     ExecutedStep taken = run.taken;
     ChangeCapture.Effects effects = capture.effectsOf(run.result());
     taken.renew(effects);
-    RowWatch.Needs rows = rowsOf(watch, run, taken.reads, taken.changes);
+    RowWatch.Needs rows = rowsOf(watch, run, taken.reads, () -> taken.changes);
     locks.lockRows(rows);
     if (taken.changes.isEmpty()) {
       locks.lockReads(SqlShape.of(step.sql()), taken.reads);

@@ -21,8 +21,11 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Determines the outcome of a write whose response the client did not receive. The client may
@@ -37,6 +40,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   private final Proposals proposals;
   private final DiskFullGuard room;
   private final LongWrites longWrites;
+
+  /** The autocommit requests that run as the steps of a transaction, and may still commit. */
+  private final Set<Request> stepwise = ConcurrentHashMap.newKeySet();
 
   Outcomes(
       ServedDatabase database,
@@ -112,6 +118,27 @@ public final class Outcomes implements PendingWrite.Proposer {
         : null;
   }
 
+  /** Counts a request as a pending attempt of its write, until {@link #stepsEnded}. */
+  public void stepsBegin(Request request) {
+    stepwise.add(request);
+  }
+
+  /** Call once the request's commit is proposed, or will never be. */
+  public void stepsEnded(Request request) {
+    stepwise.remove(request);
+  }
+
+  /** Returns the other attempts of a request's write that are running as steps. */
+  private Stream<Request> othersInSteps(Request request, SessionId session, long sequence) {
+    return stepwise.stream()
+        .filter(
+            other ->
+                !other.equals(request)
+                    && other.message() instanceof Execute execute
+                    && execute.session().equals(session)
+                    && execute.sequence() == sequence);
+  }
+
   /**
    * Aborts a request. If the request is a retry of a write, also aborts the earlier attempts that
    * are still pending, because all attempts of a write must have the same outcome.
@@ -123,6 +150,8 @@ public final class Outcomes implements PendingWrite.Proposer {
         && execute.sequence() > 0
         && execute.transaction() == 0
         && mayWrite(execute)) {
+      othersInSteps(request, execute.session(), execute.sequence())
+          .forEach(other -> other.outcome().end(why));
       // The write may be waiting for consensus (in room) or being tried out by the leader (in
       // longWrites), and can move between the two at any time. Call room.end a second time to catch
       // a write that has just moved.
@@ -169,6 +198,20 @@ public final class Outcomes implements PendingWrite.Proposer {
       request.outcome().decide(why);
       return;
     }
+    unlessApplied(request, execute, why);
+  }
+
+  /**
+   * Answers an autocommit request that has written nothing. If an earlier attempt of it has, the
+   * client gets that attempt's result instead.
+   */
+  public void answerWithoutWrite(Request request, Execute execute, ServerMessage answer) {
+    if (takeOver(request)) {
+      unlessApplied(request, execute, answer);
+    }
+  }
+
+  private void unlessApplied(Request request, Execute execute, ServerMessage why) {
     database
         .log()
         .readIndex(
@@ -181,13 +224,14 @@ public final class Outcomes implements PendingWrite.Proposer {
             });
   }
 
-  private void decide(Request request, SessionId session, long sequence, Failure refusal) {
+  private void decide(Request request, SessionId session, long sequence, ServerMessage refusal) {
     // Check whether an earlier attempt of this write is pending. It may be waiting for consensus
     // (in room) or being tried out by the leader (in longWrites). A write that moves is added to
     // one set before it is removed from the other, so checking room a second time catches a
-    // concurrent move.
+    // concurrent move. An attempt that runs as steps moves only to room.
     boolean onItsWay =
-        room.holds(session, sequence)
+        othersInSteps(request, session, sequence).findAny().isPresent()
+            || room.holds(session, sequence)
             || longWrites.holds(session, sequence)
             || room.holds(session, sequence);
     long last = database.replica().sessions().lastSequence(session);
@@ -224,11 +268,13 @@ public final class Outcomes implements PendingWrite.Proposer {
    * Postpones rejecting a retried write, and checks again shortly. An earlier attempt of the write
    * is still pending and may yet succeed.
    */
-  private void lookAgain(Request request, Failure refusal) {
+  private void lookAgain(Request request, ServerMessage refusal) {
+    Runnable again =
+        request.message() instanceof Execute execute
+            ? () -> unlessApplied(request, execute, refusal)
+            : () -> request.outcome().decide(refusal);
     try {
-      database
-          .timer()
-          .schedule(() -> notDone(request, refusal), POLL_MILLIS, TimeUnit.MILLISECONDS);
+      database.timer().schedule(again, POLL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException stopped) {
       request.outcome().decide(Failures.unavailable("this node is stopping"));
     }
@@ -287,7 +333,7 @@ public final class Outcomes implements PendingWrite.Proposer {
    *
    * @param refusal the answer if the write was not applied, or null for a TRANSACTION_LOST failure
    */
-  private void settle(Request request, SessionId session, long sequence, Failure refusal) {
+  private void settle(Request request, SessionId session, long sequence, ServerMessage refusal) {
     TransactionCommand fence =
         new TransactionCommand(
             database.name(),

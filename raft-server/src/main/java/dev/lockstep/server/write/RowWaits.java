@@ -21,10 +21,12 @@ import java.util.concurrent.TimeUnit;
 /** Gives one connection's autocommit writes their {@link AutocommitLocks}. */
 public final class RowWaits {
   private final ServedDatabase database;
+  private final WriteScreening screening;
   private final ClientTraits traits;
 
-  public RowWaits(ServedDatabase database, ClientTraits traits) {
+  public RowWaits(ServedDatabase database, Writes writes, ClientTraits traits) {
     this.database = database;
+    this.screening = writes.screening();
     this.traits = traits;
   }
 
@@ -40,8 +42,40 @@ public final class RowWaits {
    */
   public void lock(Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
       throws RefusedException {
-    if (plan.usesNamedLocks()) {
-      return;
+    AutocommitLocks locks = begin(request, write, plan, foreignKeys, mayBlock);
+    try {
+      if (locks != null) {
+        await(request, write, plan, locks);
+      }
+    } catch (TransactionLostException e) {
+      throw new RefusedException(Failures.of(e, database.topology()));
+    } catch (SQLException e) {
+      throw analysisFailed(e);
+    }
+  }
+
+  /**
+   * Like {@link #lock} for a write at READ COMMITTED, but returns false if a transaction has or
+   * awaits any row that the write may need. The write then has no locks.
+   */
+  public boolean tryLock(
+      Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
+      throws RefusedException {
+    AutocommitLocks locks = begin(request, write, plan, foreignKeys, mayBlock);
+    try {
+      return locks == null || locks.lockOrClose();
+    } catch (SQLException e) {
+      throw analysisFailed(e);
+    }
+  }
+
+  /** Registers a write. Returns null if it need not take any locks itself. */
+  private AutocommitLocks begin(
+      Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
+      throws RefusedException {
+    // A write without a session is about to be refused, and comes again with one.
+    if (plan.usesNamedLocks() || write.session().isNone()) {
+      return null;
     }
     AutocommitLocks locks =
         new AutocommitLocks(
@@ -51,20 +85,18 @@ public final class RowWaits {
             () -> clausesOf(plan));
     request.outcome().releaseOnAnswer(() -> release(locks, request.outcome().given()));
     if (!mayWait(write)) {
-      return;
+      return null;
     } else if (!mayBlock) {
       // This has changed since the event loop took the write. The driver sends it again.
       throw new RefusedException(Failures.busy("a transaction has just begun to lock rows"));
     }
-    try {
-      await(request, write, plan, locks);
-    } catch (TransactionLostException e) {
-      throw new RefusedException(Failures.of(e, database.topology()));
-    } catch (SQLException e) {
-      database.replica().readFailed(e);
-      throw new RefusedException(
-          Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
-    }
+    return locks;
+  }
+
+  private RefusedException analysisFailed(SQLException e) {
+    database.replica().readFailed(e);
+    return new RefusedException(
+        Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
   }
 
   private static void release(AutocommitLocks locks, ServerMessage answer) {
@@ -88,7 +120,7 @@ public final class RowWaits {
         database.name(),
         write.session(),
         write.sequence(),
-        database.clockMillis(),
+        database.statementClock(),
         database.nextSeed(),
         plan.usesSession(),
         false,
@@ -106,6 +138,9 @@ public final class RowWaits {
     long waitedNanos = 0;
     CompletableFuture<?> wait;
     while ((wait = locks.advance(plan.schemaVersion(), limit)) != null) {
+      if (AutocommitLocks.WRITER_BUSY.equals(wait)) {
+        screening.awaitWriter(request, write.session());
+      }
       long began = System.nanoTime();
       long millisLeft = Math.max(1, millisMax - TimeUnit.NANOSECONDS.toMillis(waitedNanos));
       if (!wait.isDone() && !awaitCounted(request, wait, millisLeft)) {

@@ -2,6 +2,7 @@ package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.Fuel;
@@ -99,10 +100,7 @@ final class WriteScreening {
       throws RefusedException {
     DryRun run = dryRun(plan, write);
     while (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
-      LogFailure failure = request.await(holds.passBarrier(write.session()));
-      if (failure != null) {
-        throw new RefusedException(database.failureOfRead(failure));
-      }
+      awaitWriter(request, write.session());
       run = dryRun(plan, write);
     }
     if (run.verdict() == DryRun.Verdict.REFUSED) {
@@ -116,6 +114,14 @@ final class WriteScreening {
     }
     longWrites.overruns().note(plan, run.fuel() > Fuel.initial(write));
     return write.withOperationsMax(Fuel.afterRun(run.fuel()));
+  }
+
+  /** Waits until the work that occupies the write connection has let a log entry through. */
+  void awaitWriter(Request request, SessionId session) throws RefusedException {
+    LogFailure failure = request.await(holds.passBarrier(session));
+    if (failure != null) {
+      throw new RefusedException(database.failureOfRead(failure));
+    }
   }
 
   /**

@@ -61,6 +61,7 @@ public final class Writes implements AutoCloseable {
   private final Proposals proposals;
   private final NamedLockWaiters lockWaits;
   private final LongWrites longWrites;
+  private final ConcurrentIndexes indexes;
   private final WriteScreening screening;
   private final Outcomes outcomes;
   private final FaultyLeader faultyLeader;
@@ -97,10 +98,11 @@ public final class Writes implements AutoCloseable {
             database.share(Resource.PROPOSAL_BYTES));
     this.room = new DiskFullGuard(database, others);
     this.proposals = new Proposals(database, admission, room, measurements);
-    this.lockWaits = new NamedLockWaiters(database.timer());
+    this.lockWaits = new NamedLockWaiters(database.timer(), replica.sessions()::lockHolder);
     this.longWrites =
         new LongWrites(
             database, proposals, floors, new Followers(() -> replica.members().members(), others));
+    this.indexes = new ConcurrentIndexes(database);
     this.screening =
         new WriteScreening(database, holds, longWrites, new VacuumCheck(database, size, others));
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
@@ -123,6 +125,10 @@ public final class Writes implements AutoCloseable {
     return proposals;
   }
 
+  WriteScreening screening() {
+    return screening;
+  }
+
   public Outcomes outcomes() {
     return outcomes;
   }
@@ -133,6 +139,23 @@ public final class Writes implements AutoCloseable {
    */
   public boolean isPlain(Plan plan) {
     return screening.isPlain(plan) && floors.areKnown(plan);
+  }
+
+  /**
+   * Does the long part of a CREATE INDEX CONCURRENTLY, and returns the plan to {@link #execute}.
+   * Returns any other plan at once. Blocks.
+   */
+  public Plan buildIndexes(
+      Request request, Plan plan, ClientTraits traits, ConcurrentIndexes.Planning planning)
+      throws RefusedException {
+    return indexes.prepare(
+        request,
+        plan,
+        planning,
+        () -> {
+          check(plan, traits);
+          RefusedException.throwIfAny(room.refusal());
+        });
   }
 
   /**
@@ -220,6 +243,7 @@ public final class Writes implements AutoCloseable {
               request,
               outcomes,
               views,
+              traits.handlesDeadlocks(),
               waits -> command(execute, plan, statements, foreignKeys, waits))
           .tryAgain();
       return;
@@ -287,7 +311,7 @@ public final class Writes implements AutoCloseable {
         database.name(),
         execute.session(),
         execute.sequence(),
-        database.clockMillis(),
+        database.statementClock(),
         database.nextSeed(),
         plan.usesSession(),
         waits,
@@ -350,6 +374,7 @@ public final class Writes implements AutoCloseable {
   public void sweep(long nanoTime) {
     room.sweep(nanoTime);
     size.sweep();
+    indexes.sweep(nanoTime);
     faultyLeader.sweep(nanoTime);
   }
 
@@ -357,11 +382,13 @@ public final class Writes implements AutoCloseable {
   public void describe(Map<String, String> values) {
     values.put("writes.inFlight", String.valueOf(admission.count()));
     values.put("writes.inFlightBytes", String.valueOf(admission.bytes()));
+    indexes.describe(values);
     values.put("locks.waiting", String.valueOf(lockWaits.count()));
   }
 
   @Override
   public void close() {
     longWrites.close();
+    indexes.close();
   }
 }

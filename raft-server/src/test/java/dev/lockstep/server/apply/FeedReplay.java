@@ -80,7 +80,7 @@ final class FeedReplay {
             altered.add(table);
             rows.replaceAll(FeedReplay::byValue);
           } else if (rows != null) {
-            // The rows are not repeated with their new columns.
+            // After a change of columns, the feed does not send the existing rows again.
             unchecked.add(table);
           }
         } else if (!unchecked.contains(table)) {

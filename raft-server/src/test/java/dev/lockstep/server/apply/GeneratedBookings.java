@@ -7,8 +7,8 @@ import java.util.List;
  * through defaults, a view and a trigger. The same texts come again from other zones, so a replica
  * that remembers anything of an earlier session differs from the reference replica.
  */
-record GeneratedBookings(GeneratedDice dice) {
-  static final List<String> SCHEMA =
+record GeneratedBookings(GeneratedDice dice) implements DialectWorkload {
+  private static final List<String> SCHEMA =
       List.of(
           """
           CREATE TABLE booking (
@@ -18,6 +18,7 @@ record GeneratedBookings(GeneratedDice dice) {
           """,
           "CREATE INDEX ON booking (starts)",
           "CREATE TABLE trail (n serial PRIMARY KEY, what text, office text)",
+          "CREATE INDEX by_note ON booking USING gin (note gin_trgm_ops)",
           "CREATE VIEW daily AS SELECT starts::date AS day, sum(price) AS total FROM booking GROUP"
               + " BY 1",
           """
@@ -27,8 +28,13 @@ record GeneratedBookings(GeneratedDice dice) {
           """,
           "INSERT INTO booking (price) SELECT n * 9.95 FROM generate_series(1, 6) n");
 
-  /** Returns a write. */
-  String change() {
+  @Override
+  public List<String> schema() {
+    return SCHEMA;
+  }
+
+  @Override
+  public String change() {
     return filled(
         dice.percent(15)
             ? definition()
@@ -42,11 +48,13 @@ record GeneratedBookings(GeneratedDice dice) {
                 "UPDATE booking SET starts = wall_time, note = starts::text WHERE id >= #",
                 "UPDATE booking SET price = price * 1.5 WHERE id = #",
                 "INSERT INTO trail (what) SELECT day || ' ' || total FROM daily ORDER BY day",
+                "UPDATE booking SET note = note || '#' WHERE note LIKE '%:00%' RETURNING id",
                 "DELETE FROM booking WHERE id = # AND extract(hour FROM starts) < 12",
                 "DO $$ BEGIN UPDATE booking SET note = localtimestamp::text WHERE id = #; END $$"));
   }
 
-  String query() {
+  @Override
+  public String query() {
     return filled(
         dice.pick(
             "SELECT id, starts::text FROM booking WHERE starts >= @ ORDER BY id",
@@ -62,6 +70,8 @@ record GeneratedBookings(GeneratedDice dice) {
         "DROP TRIGGER IF EXISTS audited ON booking",
         "ALTER TABLE booking ALTER wall_time SET DEFAULT " + dice.pick("now()", "@"),
         "ALTER TABLE trail ADD IF NOT EXISTS noted timestamp DEFAULT now()",
+        "DROP INDEX IF EXISTS by_note",
+        "CREATE INDEX IF NOT EXISTS by_note ON booking USING gin (note gin_trgm_ops)",
         "ANALYZE");
   }
 

@@ -196,7 +196,7 @@ final class GeneratedDefinitions {
     };
   }
 
-  private String index(Table table) {
+  String index(Table table) {
     List<String> columns = GeneratedExpressions.quoted(table.columns());
     List<String> terms = new ArrayList<>();
     for (int i = dice.between(1, 2); i > 0; i--) {

@@ -32,7 +32,7 @@ final class GeneratedLogPropertyTest {
   /** A log with feeds takes several times as long as one without. */
   private static final long CASES_WITH_FEEDS = Math.max(10, CASES / 20);
 
-  /** So does a log of the dialect, whose statements are translated. */
+  /** A log with the dialect also takes longer, because its statements are translated. */
   private static final long CASES_WITH_DIALECT = Math.max(10, CASES / 12);
 
   /** The reference replica takes five times as long as another, so not every log gets one. */
@@ -48,12 +48,19 @@ final class GeneratedLogPropertyTest {
     ANY,
     FEEDS,
     TRIGGERS,
-    DIALECT
+    BUILDS,
+    DIALECT,
+    LEDGER
   }
 
   @Test
   void afterTriggersFireAlikeOnAllReplicas() throws Exception {
     runCases(FIRST, Math.max(3, CASES / 50), Subject.TRIGGERS);
+  }
+
+  @Test
+  void indexesAreBuiltAlikeOnAllReplicas() throws Exception {
+    runCases(FIRST, Math.max(5, CASES / 20), Subject.BUILDS);
   }
 
   @Test
@@ -68,17 +75,22 @@ final class GeneratedLogPropertyTest {
 
   @Test
   void replicasAreAlikeUnderTheDialectInAnyZone() throws Exception {
-    runWithDialect(FIRST, CASES_WITH_DIALECT);
+    runWithDialect(FIRST, CASES_WITH_DIALECT, Subject.DIALECT);
+  }
+
+  @Test
+  void deferredTriggersDefaultPrivilegesAndHeldValuesAreAlikeOnAllReplicas() throws Exception {
+    runWithDialect(FIRST, CASES_WITH_DIALECT / 2, Subject.LEDGER);
   }
 
   @Test
   @Tag("slow")
   void replicasAreAlikeUnderTheDialectWithFurtherSeeds() throws Exception {
-    runWithDialect(FIRST + CASES_WITH_DIALECT, 40);
+    runWithDialect(FIRST + CASES_WITH_DIALECT, 40, Subject.DIALECT);
   }
 
-  private void runWithDialect(long firstSeed, long count) throws Exception {
-    runCases(firstSeed, count, Subject.DIALECT);
+  private void runWithDialect(long firstSeed, long count, Subject subject) throws Exception {
+    runCases(firstSeed, count, subject);
 
     assertThat(counts.refusals()).as("statements that never reached a replica").isEmpty();
   }
@@ -160,7 +172,14 @@ final class GeneratedLogPropertyTest {
             case FEEDS -> LogGenerator.generateWithFeeds(place, dice.split(), entries + 15, counts);
             case TRIGGERS ->
                 LogGenerator.generateWithTriggers(place, dice.split(), entries, counts);
-            case DIALECT -> LogGenerator.generateWithDialect(place, dice.split(), entries, counts);
+            case BUILDS ->
+                LogGenerator.generateWithBuilds(place, dice.split(), entries + 40, counts);
+            case DIALECT ->
+                LogGenerator.generateWithDialect(
+                    place, dice.split(), GeneratedBookings::new, entries, counts);
+            case LEDGER ->
+                LogGenerator.generateWithDialect(
+                    place, dice.split(), GeneratedLedger::new, entries, counts);
           };
     } catch (RuntimeException | AssertionError e) {
       failed(new AssertionError("seed " + seed + ": the leader failed", e));

@@ -46,7 +46,8 @@ final class GeneratedPrograms {
                 List.of(new Column("a", ""), new Column("b", "")),
                 List.of(new Routine("procedure p", parameters + 4, code))),
             List.of(new ProgramFacts.Part(statement, true, false)),
-            RequiredRights.NOTHING);
+            RequiredRights.NOTHING,
+            false);
     return answers ? facts.inPlaceOf(statement) : facts.toStatement();
   }
 

@@ -27,6 +27,11 @@ record GeneratedTriggers(GeneratedDice dice) {
             UPDATE b SET v = v - 1 WHERE id = NEW.id AND v > 0; RETURN NULL;
             EXCEPTION WHEN raise_exception THEN RETURN NULL; END $$\
           """,
+          """
+          CREATE FUNCTION measure() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            INSERT INTO trail (what) SELECT concat(count(*), sum(v)) FROM changed;
+            RETURN NULL; END $$\
+          """,
           "INSERT INTO a SELECT n, nullif(n / 2, 0), n FROM generate_series(1, 8) n",
           "INSERT INTO b SELECT id, id, v FROM a",
           trigger("t", "INSERT OR UPDATE OR DELETE", "a", "audit"),
@@ -56,6 +61,9 @@ record GeneratedTriggers(GeneratedDice dice) {
         trigger("u", dice.pick("INSERT", "UPDATE OF v"), "@", "spread"),
         trigger("t", dice.pick("INSERT OR DELETE", "UPDATE"), "@", "audit"),
         "DROP TRIGGER IF EXISTS u ON @",
+        "CREATE OR REPLACE TRIGGER u BEFORE UPDATE OR DELETE ON @ EXECUTE FUNCTION audit()",
+        "CREATE OR REPLACE TRIGGER u AFTER UPDATE ON @ REFERENCING NEW TABLE AS changed EXECUTE"
+            + " FUNCTION measure()",
         "ALTER TABLE @ " + dice.pick("DISABLE", "ENABLE") + " TRIGGER t",
         "ALTER TABLE @ ADD CHECK (id < #)",
         "ANALYZE",

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a generator's cases came to: to see that they reach what they are for. */
+/**
+ * Counts the outcomes of a generator's cases, to show that they reach the code they are meant for.
+ */
 final class GeneratorCounts {
   private static final int TEXTS_KEPT = 3;
 

@@ -252,6 +252,59 @@ final class GoldenProgramsTest {
     assertThat(stored()).containsExactly("112", "212");
   }
 
+  @Test
+  void statementTriggersSurroundTheWriteAndGetItsRows() throws SQLException {
+    reportInserts();
+    String program =
+        """
+        PROGRAM 0 0 3
+        ROUTINE 0  0 1
+        ANSWER 0 FIRING 3 BEFORE_STATEMENT 1 t 6 INSERT 0 1 1 NONE 1 t 6 INSERT 0 0 NONE \
+        AFTER_STATEMENT_WITH_ROWS 1 t 6 INSERT 0 1 2 NONE CHANGE 29 INSERT INTO t VALUES (8), (9) 0
+        ROUTINE 1 f 2 1
+        RUN 1 FIRING 1 1 t 6 INSERT 0 0 NONE CHANGE 24 INSERT INTO t VALUES (7) 0 ANY 0 -1
+        ROUTINE 1 g 3 2
+        COUNTCALLS 1 3 1 2 2 2
+        RUN 1 CHANGE 56 UPDATE t SET v = v + 10 * (json_array_length(?) * 5 + ?) 2 1 2 ANY 0 -1
+        END\
+        """;
+
+    replica.applyOne(call(program));
+
+    assertThat(stored()).containsExactly("127", "128", "129");
+  }
+
+  @Test
+  void deferredEventsFireInOrderAndNoCommitLeavesThem() throws SQLException {
+    replica.apply(
+        TestReplica.execute(
+            ++sequence,
+            "CREATE VIEW lockstep_trigger_1_t_x AS SELECT '[] DEFERRABLE' AS after_events, 't' AS"
+                + " after_table"));
+    String program =
+        """
+        PROGRAM 2 0 3
+        ROUTINE 0  2 6
+        CALL 0 1 1 0 0 -1
+        CALL 0 1 1 1 0 -1
+        SETDEFERRED 0 1 x false
+        CALL 0 1 1 0 0 -1
+        UNLESS 0 1 6
+        FIREDEFERRED 0 1 1 x 1 a 2 true
+        ROUTINE 0  1 2
+        DEFER 0 1 x 1 a true 1 0
+        RUN 0 CHANGE 24 INSERT INTO t VALUES (?) 1 0 ANY 0 -1
+        ROUTINE 0  1 1
+        RUN 0 CHANGE 27 UPDATE t SET v = 10 * v + ? 1 0 ANY 0 -1
+        END\
+        """;
+
+    assertThat(failureOf(program, 1L, 0L).sqlState()).isEqualTo("XX000");
+    replica.applyOne(call(program, 3L, 4L));
+
+    assertThat(stored()).containsExactly("334");
+  }
+
   /** Stores what replicas read of an AFTER INSERT trigger. */
   private void reportInserts() {
     replica.apply(

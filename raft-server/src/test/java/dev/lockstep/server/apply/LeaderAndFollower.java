@@ -63,7 +63,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     return sequences.merge(session, 1L, Long::sum);
   }
 
-  /** Applies a single autocommit command, behind everything that is proposed. */
+  /** Applies a single autocommit command after all pending proposals. */
   public CommandResult execute(SessionId session, String... sql) {
     Waiter waiter = propose(TestReplica.execute(session, nextSequence(session), sql));
     deliverAll();
@@ -85,7 +85,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     return waiter;
   }
 
-  /** The last proposal comes before all others that are not delivered. */
+  /** Moves the last proposal ahead of all other undelivered ones. */
   public void overtake() {
     proposed.add(0, proposed.remove(proposed.size() - 1));
   }
@@ -113,7 +113,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     }
   }
 
-  /** The next proposals come to nothing. */
+  /** Makes the next {@code count} proposals fail without entering the log. */
   public void fail(int count) {
     for (Waiter waiter : take(count)) {
       waiter.failed(new LogFailure(LogFailure.Kind.BUSY, "full"));
@@ -150,7 +150,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     return new TestTransaction(this, start);
   }
 
-  /** As a client goes on with a transaction at another node. */
+  /** Resumes a transaction from its script, as a client does at another node. */
   public TestTransaction resume(TestTransaction former) {
     return begin(former.start).sendScript(former.script);
   }
@@ -160,7 +160,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     leader.parts.clock.pass(millis);
   }
 
-  /** Ends the transactions whose time is over. */
+  /** Ends the transactions that have timed out. */
   public void expire() {
     registry().expire(leader.parts.clock.nanoTime());
   }
@@ -184,7 +184,9 @@ public final class LeaderAndFollower implements AutoCloseable {
     return Long.parseLong(values.get("transactions." + name));
   }
 
-  /** Both replicas hold the same, in every table, and are equally far. */
+  /**
+   * Asserts that both replicas have the same rows in every table, and the same applied position.
+   */
   public void assertEqual() throws SQLException {
     assertThat(leader.dump()).isEqualTo(follower.dump());
     assertThat(leader.replica.applied()).isEqualTo(follower.replica.applied());

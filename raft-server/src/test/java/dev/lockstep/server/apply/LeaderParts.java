@@ -31,7 +31,7 @@ public final class LeaderParts implements ReplicaListener, AutoCloseable {
             TestReplica.DATABASE, replica, analyzer, options, clock::nanoTime, clock);
   }
 
-  /** A whole request with one step, of a transaction that is alone. */
+  /** Runs a request with one step, for a transaction that has no concurrent ones. */
   static StepOutcome step(ActiveTransaction transaction, List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
     try {

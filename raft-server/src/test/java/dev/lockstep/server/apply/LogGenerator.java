@@ -36,6 +36,7 @@ import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -43,6 +44,7 @@ import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.io.IOException;
@@ -53,8 +55,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Makes a log as a leader would: of what its analyzer lets through, with what its replica said. */
+/**
+ * Generates a log as a leader would: from statements that its analyzer accepts, with the results of
+ * its replica.
+ */
 final class LogGenerator implements AutoCloseable {
   private static final String DATABASE = TestReplica.DATABASE;
   private static final long DAY_MILLIS = 86_400_000;
@@ -87,7 +93,7 @@ final class LogGenerator implements AutoCloseable {
   private GeneratedTriggers triggers;
 
   /** Null unless the log's clients have the dialect. */
-  private GeneratedBookings bookings;
+  private DialectWorkload workload;
 
   /** How many of 100 changes and transactions are the application's; 0 in most logs. */
   private final int applicationPercent;
@@ -98,6 +104,9 @@ final class LogGenerator implements AutoCloseable {
 
   /** Null in a log without feeds. */
   private GeneratedFeeds feeds;
+
+  /** Null unless the log builds indexes in steps. */
+  private GeneratedBuilds builds;
 
   private boolean catalogIsOld = true;
   private long clockMillis = 1_700_000_000_000L;
@@ -126,7 +135,7 @@ final class LogGenerator implements AutoCloseable {
         });
   }
 
-  /** A log of so many entries, more or less. */
+  /** Generates a log of about {@code entries} entries. */
   static GeneratedLog generate(Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
       throws SQLException, IOException {
     try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
@@ -148,6 +157,17 @@ final class LogGenerator implements AutoCloseable {
     }
   }
 
+  /** A log in which indexes are built in steps between the other entries, perhaps with feeds. */
+  static GeneratedLog generateWithBuilds(
+      Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
+      throws SQLException, IOException {
+    try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
+      generator.builds = new GeneratedBuilds(dice, generator.leader, counts);
+      generator.feeds = dice.percent(25) ? new GeneratedFeeds(dice) : null;
+      return generator.run(entries);
+    }
+  }
+
   /** A log of the standard mode with AFTER triggers, DO blocks and a feed. */
   static GeneratedLog generateWithTriggers(
       Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
@@ -159,22 +179,28 @@ final class LogGenerator implements AutoCloseable {
 
   /** A log of clients with the dialect, in several time zones and at both isolation levels. */
   static GeneratedLog generateWithDialect(
-      Path place, GeneratedDice dice, int entries, GeneratorCounts counts)
+      Path place,
+      GeneratedDice dice,
+      Function<GeneratedDice, DialectWorkload> workload,
+      int entries,
+      GeneratorCounts counts)
       throws SQLException, IOException {
     try (LogGenerator generator = new LogGenerator(place, dice, counts)) {
-      return generator.runWithDialect(entries);
+      return generator.runWithDialect(workload.apply(dice), entries);
     }
   }
 
-  private GeneratedLog runWithDialect(int entries) throws SQLException, IOException {
+  private GeneratedLog runWithDialect(DialectWorkload chosen, int entries)
+      throws SQLException, IOException {
     openSessions();
     raiseFormat(Command.FORMAT_VERSION);
     define(List.of(SqlMode.SWITCH));
-    bookings = new GeneratedBookings(dice);
-    define(GeneratedBookings.SCHEMA);
+    createAdministrator();
+    workload = chosen;
+    define(workload.schema());
     for (int i = 0; i < entries; i++) {
       switch (dice.below(6)) {
-        case 0, 1 -> transaction(this::bookingSteps, 30);
+        case 0, 1 -> transaction(this::workloadSteps, 30);
         case 2 -> repeat();
         default -> change();
       }
@@ -183,31 +209,59 @@ final class LogGenerator implements AutoCloseable {
     return leader.finish();
   }
 
+  /** Replicas refuse changes of rights until there is an administrator. */
+  private void createAdministrator() {
+    String sql =
+        AccessTable.INSERT_INTO
+            + " VALUES ('admin', 'user', '', %s, 'a verifier')"
+                .formatted(Privilege.SUPERUSER.bit());
+    SessionId session = new SessionId(4, 4);
+    leader.apply(new OpenSession(DATABASE, session, clockMillis).encode());
+    leader.apply(
+        new ExecuteCommand(
+                DATABASE,
+                session,
+                1,
+                clockMillis,
+                0,
+                false,
+                List.of(
+                    new StatementCommand(
+                        new StatementCall(sql, List.<Object[]>of(new Object[0])),
+                        StatementCommand.Kind.DEFINITION,
+                        StatementCommand.Rows.NONE,
+                        0)))
+            .encode());
+  }
+
   /** Proposes definitions again if they happen to get an expired session or an old number. */
   private void define(List<String> texts) throws SQLException {
     catalogIsOld = false;
     for (int attempt = 0; !catalogIsOld; attempt++) {
       if (attempt == DEFINE_ATTEMPTS_MAX) {
-        throw new AssertionError(texts + " was not applied: " + counts.refusals());
+        throw new AssertionError(texts + " was not applied: " + counts + counts.refusals());
       }
       execute(texts, List.of());
     }
   }
 
-  private void bookingSteps(ActiveTransaction transaction)
+  private void workloadSteps(ActiveTransaction transaction)
       throws SQLException, TransactionLostException, LockWaitException {
     // At READ COMMITTED, only a write begins a transaction at the leader.
     boolean mustWrite = transaction.start().isolation() == Isolation.READ_COMMITTED;
     for (int i = dice.between(2, 4); i > 0; i--) {
-      String sql = mustWrite || dice.percent(50) ? bookings.change() : bookings.query();
+      String sql = mustWrite || dice.percent(50) ? workload.change() : workload.query();
       step(transaction, new Call(sql, List.of()));
       mustWrite = false;
+    }
+    for (String sql : workload.beforeCommit()) {
+      step(transaction, new Call(sql, List.of()));
     }
     counts.add("transactions of the dialect at " + transaction.start().isolation());
   }
 
   private StatementAnalyzer clientAnalyzer() {
-    return analyzer.in(bookings == null ? ClientDialect.LOCKSTEP : ClientDialect.POSTGRESQL);
+    return analyzer.in(workload == null ? ClientDialect.LOCKSTEP : ClientDialect.POSTGRESQL);
   }
 
   private void openSessions() {
@@ -219,9 +273,9 @@ final class LogGenerator implements AutoCloseable {
   private GeneratedLog runWithTriggers(int entries) throws SQLException, IOException {
     triggers = new GeneratedTriggers(dice);
     openSessions();
-    raiseFormat(FirstFormat.PROGRAMS);
-    execute(List.of(SqlMode.SWITCH), List.of());
-    execute(GeneratedTriggers.SCHEMA, List.of());
+    raiseFormat(dice.percent(25) ? FirstFormat.PROGRAMS : FirstFormat.TRIGGER_KINDS);
+    define(List.of(SqlMode.SWITCH));
+    define(GeneratedTriggers.SCHEMA);
     if (Feeds.read(reader.connection()).isEmpty()) {
       throw new AssertionError("the schema was refused: " + counts.refusals());
     }
@@ -248,6 +302,9 @@ final class LogGenerator implements AutoCloseable {
 
   private GeneratedLog run(int entries) throws SQLException, IOException {
     openSessions();
+    if (builds != null) {
+      raiseFormat(FirstFormat.INDEX_BUILDS);
+    }
     if (feeds != null) {
       raiseFormat(dice.percent(25) ? FirstFormat.FEEDS : FirstFormat.FEED_MIGRATIONS);
       execute(GeneratedFeeds.SCHEMA, List.of());
@@ -264,7 +321,9 @@ final class LogGenerator implements AutoCloseable {
     FeedReplay replay = new FeedReplay(reader.connection(), counts);
     int attempts = 3 * entries;
     while (leader.entries().size() < entries && attempts-- > 0) {
-      if (feeds == null) {
+      if (builds != null && dice.percent(40)) {
+        nextOfBuilds();
+      } else if (feeds == null) {
         next();
       } else {
         nextWithFeeds();
@@ -278,6 +337,18 @@ final class LogGenerator implements AutoCloseable {
   private long tick() {
     clockMillis += dice.percent(2) ? DAY_MILLIS + dice.below(100_000) : dice.below(3_000);
     return clockMillis;
+  }
+
+  private void nextOfBuilds() throws SQLException {
+    expressions.collect(null);
+    String newIndex = definitions.index(dice.pick(catalog().real()));
+    try {
+      newIndex = clientAnalyzer().analyze(newIndex).statements().get(0).sql();
+    } catch (StatementException e) {
+      counts.refused(e, List.of(newIndex));
+      return;
+    }
+    builds.next(reader.connection(), newIndex, sql -> execute(List.of(sql), List.of()));
   }
 
   private void nextWithFeeds() throws SQLException {
@@ -339,7 +410,7 @@ final class LogGenerator implements AutoCloseable {
     return catalog;
   }
 
-  /** An entry again, as a client sends it that has lost the answer; also an old one. */
+  /** Repeats a recent or an old entry, as a client does that has lost the answer. */
   private void repeat() {
     int count = leader.entries().size();
     int back = dice.percent(60) ? Math.min(count, 2) : count;
@@ -380,8 +451,8 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void change() throws SQLException {
-    if (triggers != null || bookings != null) {
-      execute(List.of(triggers != null ? triggers.any() : bookings.change()), List.of());
+    if (triggers != null || workload != null) {
+      execute(List.of(triggers != null ? triggers.any() : workload.change()), List.of());
       return;
     }
     if (dice.percent(applicationPercent)) {
@@ -418,7 +489,7 @@ final class LogGenerator implements AutoCloseable {
     execute(texts, List.of());
   }
 
-  /** Proposes statements as one command, if they are let through and one of them writes. */
+  /** Proposes statements as one command, if the analyzer accepts them and one of them writes. */
   private void execute(List<String> texts, List<Object[]> rows) throws SQLException {
     Analysis analysis;
     try {
@@ -469,12 +540,12 @@ final class LogGenerator implements AutoCloseable {
   private List<StatementCommand> commands(Analysis analysis, List<Object[]> rows) {
     List<AnalyzedStatement> analyzed = analysis.statements();
     List<StatementCommand> commands = new ArrayList<>();
-    DialectSession session = bookings == null ? null : dice.pick(DialectSession.ALL);
+    DialectSession session = workload == null ? null : dice.pick(DialectSession.ALL);
     for (AnalyzedStatement each : analyzed) {
       AnalyzedStatement statement =
           hasPrograms
                   && triggers == null
-                  && bookings == null
+                  && workload == null
                   && leader.replica.format() >= FirstFormat.PROGRAMS
               ? programs.maybeWrap(each)
               : each;
@@ -549,7 +620,7 @@ final class LogGenerator implements AutoCloseable {
     if (leader.replica.sessions().find(session).isEmpty()) {
       return;
     }
-    boolean readCommitted = bookings != null && dice.percent(60);
+    boolean readCommitted = workload != null && dice.percent(60);
     ActiveTransaction transaction =
         leader.parts.registry.begin(
             new TransactionStart(
@@ -562,7 +633,7 @@ final class LogGenerator implements AutoCloseable {
                 readCommitted ? Isolation.READ_COMMITTED : Isolation.SERIALIZABLE));
     try {
       transaction.setRoom(new CountedRoom());
-      if (bookings == null && dice.percent(25)) {
+      if (workload == null && dice.percent(25)) {
         readsOnSnapshot(transaction);
       }
       steps.take(transaction);
@@ -571,7 +642,7 @@ final class LogGenerator implements AutoCloseable {
       }
       byte[][] proposed = new byte[1][];
       transaction.beginRequest();
-      // Its own number, whatever else the session has written meanwhile.
+      // The commit takes a new sequence number, since the session may have written meanwhile.
       transaction.commit(
           session,
           sequence(session),
@@ -598,7 +669,7 @@ final class LogGenerator implements AutoCloseable {
 
   /** Writes between a commit's proposal and its entry. DDL makes replicas return that entry. */
   private void overtake() throws SQLException {
-    if (triggers == null && bookings == null && dice.percent(15)) {
+    if (triggers == null && workload == null && dice.percent(15)) {
       execute(List.of(definitions.any(catalog())), List.of());
     } else {
       change();
@@ -610,7 +681,7 @@ final class LogGenerator implements AutoCloseable {
         session, clockMillis, seed, TransactionMode.QUEUED, true, TransactionLimits.DEFAULT);
   }
 
-  /** Now and then with a digest that nothing can have. */
+  /** Returns the entry, sometimes with a digest that no result can match. */
   private byte[] spoiled(byte[] entry) {
     if (dice.percent(88)) {
       return entry;

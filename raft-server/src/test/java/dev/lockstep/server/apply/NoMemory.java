@@ -32,7 +32,7 @@ final class NoMemory {
   private static final String LARGE = "substr(zeroblob(60000000), 2)";
   private static final String INSERT = "INSERT INTO t(v) VALUES (length(" + LARGE + "))";
 
-  /** Enough for the process to go on with, and not for a large value. */
+  /** The memory that is left: enough for the process to go on, but not for a large value. */
   private static final long LEFT_BYTES = 40 << 20;
 
   private NoMemory() {}
@@ -41,7 +41,7 @@ final class NoMemory {
     try (TestReplica test = new TestReplica(Path.of(arguments[0]))) {
       test.applyOne(open(SESSION));
       test.applyOne(execute(1, "CREATE TABLE t(id INTEGER PRIMARY KEY, v)"));
-      // Threads and classes that are needed later, while there is memory for them.
+      // Start the threads and load the classes that are needed later, while there is still memory.
       assertThat(applyElsewhere(test).get()).isEmpty();
       await().until(() -> test.replica.noMemory().isEmpty());
       switch (arguments[1]) {
@@ -123,7 +123,7 @@ final class NoMemory {
     assertThat(test.query("SELECT v FROM t")).containsExactly("before", "59999999", "after");
   }
 
-  /** A function that is computed in Java makes a value for which others leave no room. */
+  /** A function that is implemented in Java returns a large value while the heap is nearly full. */
   private static void heap(TestReplica test) throws Exception {
     byte[][] others = new byte[2_000][];
     try {
@@ -131,7 +131,7 @@ final class NoMemory {
         others[i] = new byte[100_000];
       }
     } catch (OutOfMemoryError full) {
-      // Enough for the process to go on with.
+      // Free enough of the heap for the process to go on.
       for (int i = 0; i < 200; i++) {
         others[i] = null;
       }
@@ -147,7 +147,9 @@ final class NoMemory {
     assertThat(test.query("SELECT v FROM t")).containsExactly("before", "40000000");
   }
 
-  /** A row that the heap has no room for is compared with nobody's, and later ones are. */
+  /**
+   * The comparison of replicas cannot read a row that exceeds the heap, but later comparisons work.
+   */
   private static void compare(TestReplica test) throws Exception {
     Checkpoint checkpoint = new Checkpoint(TestReplica.DATABASE, new byte[0], 1_000, 1 << 20);
     test.applyOne(execute(2, "INSERT INTO t(v) VALUES (hex(zeroblob(30000000)))"));
@@ -175,7 +177,10 @@ final class NoMemory {
     assertThat(test.query("SELECT v FROM t")).isEmpty();
   }
 
-  /** With memory again, from the same files: as a node on which nothing had happened. */
+  /**
+   * Reopens the replica's files once memory is available, and asserts that it applies entries
+   * again.
+   */
   private static void assertGoesOn(TestReplica test) throws SQLException {
     test.reopen();
     assertApplies(test);

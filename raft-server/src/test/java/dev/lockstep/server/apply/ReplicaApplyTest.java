@@ -279,7 +279,7 @@ final class ReplicaApplyTest {
     String sql = "INSERT INTO t(v) VALUES (hex(zeroblob(10000))) RETURNING v";
     CommandResult first = test.applyOne(execute(2, sql));
     assertThat(test.replica.sessions().find(SESSION).orElseThrow().lastResult()).isNull();
-    // Using the session must not lose what stands in the file alone.
+    // Using the session must not lose its last result, which is only in the file.
     test.applyOne(open(SESSION));
     assertThat(test.applyOne(execute(2, sql))).isEqualTo(first);
     test.reopen();
@@ -491,5 +491,23 @@ final class ReplicaApplyTest {
     test.applyOne(execute(3, "CREATE TABLE u(a)"));
     assertThat(heard[1]).isEqualTo(1);
     assertThat(heard[0]).isPositive();
+  }
+
+  @Test
+  void schemaListenerHearsBeforeTransactionsSeeTheSchema() {
+    WriterAccess access = test.replica.access();
+    int before = access.schema().version();
+    int[] seen = {-1};
+    test.replica.addListener(
+        new ReplicaListener() {
+          @Override
+          public void schemaChanged(long schemaVersion) {
+            seen[0] = access.schema().version();
+          }
+        });
+
+    test.applyOne(execute(2, "CREATE TABLE u(a)"));
+
+    assertThat(seen[0]).isEqualTo(before).isLessThan(access.schema().version());
   }
 }

@@ -54,7 +54,7 @@ final class ReplicaBudgetTest {
     return replica;
   }
 
-  /** Counts up to a number, which takes some ten operations for each. */
+  /** Counts up to a number, at about ten operations per increment. */
   private static String counting(long count) {
     return "INSERT INTO t SELECT max(x) FROM (WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT"
         + " x + 1 FROM i LIMIT "
@@ -95,7 +95,7 @@ final class ReplicaBudgetTest {
       former.apply(open(SESSION), execute(1, "CREATE TABLE t(v INTEGER)"));
 
       assertThat(former.applyOne(execute(2, counting(500_000)))).isInstanceOf(Executed.class);
-      // From its entry on, also for what stands in the same batch.
+      // The budget applies from the entry that raises the format on, even within the same batch.
       List<CommandResult> results =
           former.apply(
               execute(3, counting(500_000)),
@@ -119,7 +119,10 @@ final class ReplicaBudgetTest {
         .isInstanceOf(Executed.class);
   }
 
-  /** Nearer to the limit than what statements that ran before are counted wrongly. */
+  /**
+   * The writes are so close to the limit that operations left over from earlier statements would
+   * change the outcome.
+   */
   @Test
   void replicasDecideAlikeWhateverRanOnThemBefore() throws Exception {
     long limit = countOfTheBudget();
@@ -140,7 +143,10 @@ final class ReplicaBudgetTest {
     }
   }
 
-  /** SQLite goes on counting where such statements have stopped: each may count for 1,000 more. */
+  /**
+   * Runs statements and rolls them back. SQLite keeps a statement's count of operations between
+   * runs, so each may later count for up to 1,000 more.
+   */
   private static void runInVain(StateConnection connection) throws Exception {
     connection.begin();
     for (int i = 0; i < OTHERS; i++) {

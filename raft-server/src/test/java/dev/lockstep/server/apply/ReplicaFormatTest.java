@@ -102,7 +102,7 @@ final class ReplicaFormatTest {
     assertThat(test.query("SELECT v FROM t")).containsExactly("7", "8");
   }
 
-  /** The number of a statement that has the seed 42 and the clock 1,000. */
+  /** Returns the random number that a statement draws with the seed 42 and the clock 1,000. */
   private String drawn(long sequence) throws Exception {
     test.applyOne(
         new ExecuteCommand(
@@ -126,7 +126,7 @@ final class ReplicaFormatTest {
         execute(4, "INSERT INTO t VALUES ('behind')"));
     String after = drawn(5);
 
-    // They are stored in logs, so that they never change.
+    // Stored logs depend on these numbers, so they must never change.
     assertThat(before).isEqualTo("6332618229526065668");
     assertThat(after).isEqualTo("8483070185568224659");
 

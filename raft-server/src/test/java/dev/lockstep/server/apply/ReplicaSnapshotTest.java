@@ -17,6 +17,8 @@ import dev.lockstep.server.state.snapshot.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +119,31 @@ final class ReplicaSnapshotTest {
           .hasRootCauseMessage("the node stops");
     }
     assertThat(root.resolve("none")).isEmptyDirectory();
+  }
+
+  /** An analyzer that took the new version first would cache answers from the former file. */
+  @Test
+  void listenersHearOfAnInstalledFileAndNotOfItsSchema() throws Exception {
+    Path snapshot = snapshot("snapshot");
+    List<String> heard = new ArrayList<>();
+    try (TestReplica other = new TestReplica(root.resolve("other"))) {
+      other.replica.addListener(
+          new ReplicaListener() {
+            @Override
+            public void schemaChanged(long schemaVersion) {
+              heard.add("schema");
+            }
+
+            @Override
+            public void fileReplaced(Path file) {
+              heard.add("file");
+            }
+          });
+
+      other.replica.loadSnapshot(snapshot, test.index, test.term);
+    }
+
+    assertThat(heard).containsExactly("file");
   }
 
   @Test

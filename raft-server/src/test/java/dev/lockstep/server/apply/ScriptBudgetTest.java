@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions whose statements take long, or have no end, on what others have written. */
 final class ScriptBudgetTest {
-  /** Has an end as long as the way has. */
+  /** Follows the edges from node 1, and never ends if they form a cycle. */
   private static final String WALK =
       "INSERT INTO seen SELECT 1 WHERE 0 < (WITH RECURSIVE w(x) AS (SELECT 1 UNION ALL SELECT b"
           + " FROM edge, w WHERE a = x) SELECT count(*) FROM w)";
 
-  /** Counts up to a number that stands in a table, which takes some ten operations for each. */
+  /** Counts up to a number that is stored in a table, at about ten operations per increment. */
   private static final String COUNT =
       "INSERT INTO seen SELECT 1 WHERE 0 < (WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1"
           + " FROM i WHERE x < (SELECT n FROM size)) SELECT count(*) FROM i)";
@@ -93,7 +93,10 @@ final class ScriptBudgetTest {
     cluster.assertEqual();
   }
 
-  /** The leader runs it again before its entry comes back, and would commit what it has then. */
+  /**
+   * The leader replays the transaction before its entry is delivered, and must not commit that
+   * replay in place.
+   */
   @Test
   void leaderKeepsNothingInPlaceThatOtherReplicasGiveUp() throws Exception {
     TestTransaction transaction = cluster.begin(alice);

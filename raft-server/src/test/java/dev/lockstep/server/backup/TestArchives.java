@@ -24,7 +24,7 @@ final class TestArchives {
     return Replica.open(new StateOptions(state, "c1", "shop"));
   }
 
-  /** Has base backups made where they are needed, and each day. */
+  /** Opens an archive that takes a base backup whenever one is needed, and daily. */
   static Archive open(Path place, Replica replica) throws IOException {
     return open(replica, ArchiveOptions.of(place.toString(), DAY_MILLIS, 7));
   }
@@ -55,7 +55,7 @@ final class TestArchives {
         index, 1, new OpenSession("shop", new SessionId(1, index), clockMillis).encode(), null);
   }
 
-  /** The moment of an entry, by the clock of the database. */
+  /** Returns the time of an entry by the database's clock. */
   static Instant clockOf(long index) {
     return Instant.ofEpochSecond(index);
   }

@@ -132,6 +132,10 @@ final class UnreachedMomentTest {
       await().atMost(PATIENCE).until(() -> baseOf(archive).equals("1"));
     }
 
+    assertThat(
+            ArchiveSurvey.of(directory.resolve("archive-imported"), FileFetcher.NONE, what -> {}))
+        .contains("index 1 to 1, before the first write")
+        .doesNotContain("1970-");
     assertThatThrownBy(() -> restored(Target.time(clockOf(0))))
         .isInstanceOf(BackupException.class)
         .hasMessageContaining("begins at");

@@ -196,7 +196,8 @@ final class MainIT {
           new Thread(
               () -> {
                 try (Socket client = stranger.accept()) {
-                  // All of the request is read, so that the close is no reset.
+                  // Read the whole request, so that closing the socket does not reset the
+                  // connection.
                   client.getInputStream().read(new byte[1_000]);
                   client.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
                 } catch (IOException e) {

@@ -101,7 +101,7 @@ final class MainTest {
     assertThat(run.exitCode()).isEqualTo(2);
   }
 
-  /** Whoever starts nodes again by themselves must not take it for a wrong option. */
+  /** A supervisor that restarts nodes must be able to tell this failure from a wrong option. */
   @Test
   void certificateThatCannotBeUsedNowHasACodeOfItsOwn() {
     String[] tls = {"--tls-cert", "renewed.crt", "--tls-key", "node.key", "--tls-ca", "ca.crt"};

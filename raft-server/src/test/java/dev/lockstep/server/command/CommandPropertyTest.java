@@ -25,6 +25,7 @@ final class CommandPropertyTest {
           CommandTest.RENEW,
           new RecordHistory("shop", History.of("a").recovered("b", 7)),
           new UploadPart("shop", 7, 300, new byte[] {1, 2, 3}),
+          new BuildIndex("shop", BuildIndex.Step.START, 0, 1, "CREATE INDEX i ON t (a)"),
           new RestoreUpload("shop", 7, 303, true, 9));
 
   private static final int LAST_COMMAND = 9;
@@ -76,7 +77,7 @@ final class CommandPropertyTest {
     try {
       CommandResult.decode(new WireReader(bytes));
     } catch (ProtocolException expected) {
-      // As it should be.
+      // This is the only exception that decoding may throw.
     }
   }
 }

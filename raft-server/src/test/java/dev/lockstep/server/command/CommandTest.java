@@ -50,7 +50,7 @@ final class CommandTest {
           + " 00 01 02 02 bff8000000000000"
           + " 03 02 c3a9 01 ffffffffffffffffff01 04 02 0708 ";
 
-  /** An hour ahead of UTC, from ten hours after the beginning of 1970 on two hours behind it. */
+  /** UTC+1, changing to UTC-2 ten hours after the epoch. */
   private static final byte[] ZONE = {(byte) 0x90, 0x1c, 2, 1, 10, 3};
 
   static final OpenSession OPEN = new OpenSession("shop", SESSION, 1_000);
@@ -129,6 +129,9 @@ final class CommandTest {
   void commandsOfFormat2HaveFixedBytes() {
     check(new SetClock("shop", 1_000), "02 0a 04 73686f70 e807");
     check(new TrimFeed("shop", "f", 1_000), "03 0b 04 73686f70 01 66 e807");
+    check(
+        new BuildIndex("shop", BuildIndex.Step.ADVANCE, 7, 1_000, ""),
+        "06 11 04 73686f70 01 07 e807 00");
     check(new RestartFeeds("shop", 1_000), "03 0c 04 73686f70 e807");
     check(
         new VoidedWrite("shop", new SessionId(1, 2), 3, 1_000),
@@ -182,6 +185,19 @@ final class CommandTest {
   }
 
   @Test
+  void aCommitWithAnAnswerHasFixedBytes() {
+    CommandResult answer = new Executed(List.of(StatementResult.ofCounts(7)));
+
+    check(
+        new TransactionCommand(
+            "shop", SESSION, 6, 1_000, 3, 0, 0, true, TRANSACTION.steps(), 0, answer),
+        "06 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 00 08 01"
+            + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01 01 01 01 07 00");
+  }
+
+  @Test
   void aStepWithNumbersHasFixedBytes() {
     List<StatementCommand> step =
         StatementCommand.withNumbers(
@@ -213,7 +229,8 @@ final class CommandTest {
   @Test
   void onlyCallsOfNextvalNeedFormat2() {
     assertThat(formatOf("INSERT INTO t VALUES (\"NextVal\" /* of s */ ('s'))")).isEqualTo(2);
-    // What the version before has applied goes on during an update.
+    // Statements that the previous version applied must stay in format 1, so that they work during
+    // an upgrade.
     assertThat(formatOf("UPDATE counter SET nextvalue = nextval + 1")).isEqualTo(1);
     assertThat(formatOf("INSERT INTO t VALUES ('nextval(')")).isEqualTo(1);
     assertThat(formatOf("UPDATE s SET n = n + 1 RETURNING n AS `nextval('s')`")).isEqualTo(1);

@@ -28,7 +28,7 @@ final class VoteLogTest {
     assertThat(open().between(1, 9)).isEqualTo(Map.of(1L, 11L, 2L, Votes.VOID, 3L, 13L));
   }
 
-  /** After a failed sync, they may exist only in the page cache. */
+  /** After a failed sync, the votes may exist only in the page cache. */
   @Test
   void votesAreWrittenAgainBeforeTheyAreTrusted() throws IOException {
     open().store(Map.of(1L, 11L));

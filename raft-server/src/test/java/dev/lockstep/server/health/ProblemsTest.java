@@ -42,7 +42,7 @@ final class ProblemsTest {
   }
 
   @Test
-  void archiveOfAFurtherDatabaseIsWatchedAlsoDuringAMove() {
+  void archiveOfAnAdditionalDatabaseIsWatchedAlsoDuringAMove() {
     billing.get("n2").put("archive.failure", "no such bucket");
     billing.get("n3").put("archive.lagMillis", "61000");
     catalog("moving n1,n2");

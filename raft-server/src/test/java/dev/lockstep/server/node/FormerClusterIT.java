@@ -43,7 +43,7 @@ final class FormerClusterIT {
     return running.stream().filter(node -> node.status().leads()).findFirst().orElseThrow();
   }
 
-  /** So that the log is longer than the new cluster's will be. */
+  /** Writes enough entries to make this log longer than the new cluster's will be. */
   private static void write(LockstepNode leader) throws IOException {
     try (ProtocolClient client = ProtocolClient.connect(leader.clientPort(), TestNodes.DATABASE)) {
       client.openSession();

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What does not keep to the protocol costs its own connection, and nobody else's. */
+/** A client that violates the protocol loses its own connection, and affects no other client. */
 @Tag("slow")
 final class HostileClientIT {
   private static final int CONNECTIONS_MAX = 8;
@@ -205,7 +205,7 @@ final class HostileClientIT {
     }
   }
 
-  /** Whatever decodes must be answered, whatever does not must be told: nothing ends in silence. */
+  /** A request that decodes must get an answer, and one that does not must get an error. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void changedBytesAreAnsweredOrRefused(long seed) throws IOException {
@@ -216,7 +216,7 @@ final class HostileClientIT {
         byte[] bytes = encoded(messages.get(random.nextInt(messages.size())));
         int changes = 1 + random.nextInt(3);
         for (int j = 0; j < changes; j++) {
-          // Neither the length nor the request id: an answer is waited for.
+          // Keep the length and the request id intact, because the test waits for the answer.
           int at = random.nextInt(bytes.length - 8);
           bytes[at == 0 ? 4 : at + 8] ^= (byte) (1 << random.nextInt(8));
         }
@@ -312,7 +312,7 @@ final class HostileClientIT {
     int requests = 10_000;
     AtomicInteger sent = new AtomicInteger();
     try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
-      // Large, so that the buffers of the sockets take only some of them.
+      // The requests are large, so that the socket buffers hold only some of them.
       byte[] query =
           encoded(
               client.call("SELECT hex(zeroblob(100_000)) /* " + "x".repeat(8_000) + " */").build());
@@ -325,7 +325,7 @@ final class HostileClientIT {
                     sent.incrementAndGet();
                   }
                 } catch (IOException closed) {
-                  // The end of the test: it never gets rid of all of them.
+                  // Expected: the test closes the connection before all requests are sent.
                 }
               });
       sender.start();
@@ -367,7 +367,7 @@ final class HostileClientIT {
                 try {
                   client.sendBytes(all.toByteArray());
                 } catch (IOException closed) {
-                  // The end of the test came first.
+                  // The test has closed the connection before everything was sent.
                 }
               });
       sender.start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Limits of work and data that are the operator's: what is beyond them gets a clear error. */
+/** A request that exceeds one of the operator's limits on work or data gets a clear error. */
 @Tag("slow")
 final class LimitsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -113,7 +113,7 @@ final class NodeStartIT {
 
   @Test
   void addressOfAnotherMachine() throws Exception {
-    // A block of addresses for documentation: nobody's.
+    // 192.0.2.0/24 is reserved for documentation, so no machine has this address.
     assertRefused(config.withBindHost("192.0.2.1"), Reason.ADDRESS_NOT_AVAILABLE, "at 192.0.2.1");
     NodeConfig.Member self = config.self();
     NodeConfig.Member away =
@@ -184,7 +184,9 @@ final class NodeStartIT {
     assertThat(refused.getMessage()).contains(named).doesNotContain("\n");
   }
 
-  /** All that came since this test began, but for those of the test libraries. */
+  /**
+   * Returns the non-daemon threads started since this test began, except those of test libraries.
+   */
   private static List<String> threadsThatKeepTheProcess() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.isAlive() && !thread.isDaemon())

@@ -114,7 +114,7 @@ final class ResumedTransactionIT {
   }
 
   private Resume resume(long number, boolean readOnly) {
-    return resume(number, readOnly, TransactionParameters.DEFAULT, receipt.clockMillis());
+    return resume(number, readOnly, TransactionParameters.DEFAULT, receipt.clock());
   }
 
   private Resume resume(
@@ -361,7 +361,8 @@ final class ResumedTransactionIT {
   void twoCommitsUnderOneNumberAreOne() throws IOException {
     step("INSERT INTO item(name) VALUES ('new')");
     assertThat(first.commit(1)).isInstanceOf(Done.class);
-    // As if the answer was lost: what the script shows has not changed by its own commit.
+    // Resume as if the answer was lost. The transaction's own commit has not changed its script's
+    // results.
     assertThat(second.ask(resume(1, false))).isInstanceOf(Done.class);
     assertThat(second.ask(new Commit(first.session(), first.sequence(), 1)))
         .isInstanceOf(Done.class);

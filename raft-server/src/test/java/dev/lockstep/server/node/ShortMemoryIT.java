@@ -95,7 +95,7 @@ final class ShortMemoryIT {
             .redirectOutput(directory.resolve("log").toFile())
             .start();
     await().atMost(PATIENCE).ignoreExceptions().until(() -> "LEADER".equals(status().get("role")));
-    // Large entries need it.
+    // Large entries need the newest log format.
     await()
         .atMost(PATIENCE)
         .until(() -> status().get("format").equals(status().get("format.agreed")));
@@ -313,7 +313,7 @@ final class ShortMemoryIT {
     assertThat(peakMib()).isLessThan(600);
 
     try (ProtocolClient client = connect()) {
-      // Two of these fit only one after the other.
+      // There is memory for only one of these sorts at a time.
       ServerMessage first = client.execute(sort.formatted(9));
       assertThat(first).isInstanceOf(Executed.class);
       assertRefused(client.execute(sort.formatted(9)), FailureKind.BUSY);
@@ -398,7 +398,7 @@ final class ShortMemoryIT {
     try (ProtocolClient client = connect()) {
       assertRefused(client.ask(client.call("SELECT " + large).build()), FailureKind.BUSY);
 
-      // Its cursor is closed.
+      // A failed fetch closes its cursor, so the client must not be told to send it again.
       Executed begun =
           (Executed)
               client.ask(
@@ -413,7 +413,7 @@ final class ShortMemoryIT {
       long cursor = begun.results().get(0).rows().cursor();
       assertRefused(client.ask(new Fetch(cursor, 0)), FailureKind.UNAVAILABLE);
 
-      // SQLite may have let go of its state.
+      // Nor may it repeat a step, because SQLite may have dropped the transaction's state.
       ClientMessage step = client.call("SELECT " + large).transaction(1).readOnly().build();
       assertRefused(client.ask(step), FailureKind.UNAVAILABLE);
     }
@@ -435,7 +435,9 @@ final class ShortMemoryIT {
     return blob;
   }
 
-  /** As many as fit a batch; the first one is refused, so that they cost nothing but memory. */
+  /**
+   * Returns a batch of a million rows. Its first row is refused, so the batch costs only memory.
+   */
   private static StatementCall numbers() {
     List<Object[]> rows = new ArrayList<>();
     for (long i = 0; i < 1_000_000; i++) {
@@ -444,7 +446,7 @@ final class ShortMemoryIT {
     return new StatementCall("INSERT INTO number VALUES (?)", rows);
   }
 
-  /** How many requests were done. */
+  /** Sends requests until the time {@code end}, and returns how many were done. */
   private int load(int number, StatementCall numbers, byte[] blob, long end) throws Exception {
     int done = 0;
     while (System.nanoTime() < end) {
@@ -460,7 +462,7 @@ final class ShortMemoryIT {
       } catch (SocketTimeoutException e) {
         throw new AssertionError("client " + number + " waits", e);
       } catch (IOException e) {
-        // Closed, for want of memory: the client comes again.
+        // The node has closed the connection for lack of memory. The client connects again.
         refusals.add("53200");
       }
     }

@@ -51,7 +51,7 @@ final class WriteBarrierTest {
         SessionId.NONE, "UPDATE t", () -> looks.incrementAndGet() <= looksMax, () -> {});
   }
 
-  /** What was to be done by then is done. */
+  /** Waits until the timer has run all tasks that are due. */
   private void awaitTimer() throws Exception {
     timer.submit(() -> {}).get();
   }

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A container of 2 GiB with a heap of 800 MiB: eight permits for medium values, one for large ones,
- * 524 MiB for sorts; crowded from 1,262 MiB on, exhausted from 1,524. Memory, time and looks are
- * the test's.
+ * Simulates a container of 2 GiB with a heap of 800 MiB. That gives eight permits for medium
+ * values, one for large ones, and 524 MiB for sorts. Memory is crowded from 1,262 MiB on, and
+ * exhausted from 1,524. The test controls the memory in use, the clock, and when the guard checks
+ * them.
  */
 @Timeout(300)
 final class QueryMemoryGuardTest {

@@ -74,7 +74,9 @@ final class StateConnectionTest {
     }
   }
 
-  /** It is tried again then, and what each try has open would take still more. */
+  /**
+   * The node retries after an OutOfMemoryError, so files left open by each attempt would pile up.
+   */
   @Test
   void nothingStaysOpenWhereMemoryIsMissing() throws Exception {
     AtomicInteger calls = new AtomicInteger();
@@ -84,7 +86,7 @@ final class StateConnectionTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Path.class},
                 (proxy, method, arguments) -> {
-                  // SQLite has been given the name before.
+                  // Fail at the second call, when SQLite has already been given the file's name.
                   if (method.getName().equals("toString") && calls.incrementAndGet() == 2) {
                     throw new OutOfMemoryError("for a test");
                   }

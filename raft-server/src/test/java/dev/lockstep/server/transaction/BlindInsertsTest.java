@@ -48,7 +48,10 @@ final class BlindInsertsTest extends TransactionFixture {
     given("INSERT INTO visit VALUES (1)");
   }
 
-  /** Commits a job that has not become long, and has replayed only so many steps. */
+  /**
+   * Asserts that the job has not become long and has replayed exactly {@code steps} steps, then
+   * commits it.
+   */
   private void commitAfterReplaysOf(int steps, TestTransaction job) throws Exception {
     assertThat(cluster.counter("long")).isZero();
     assertThat(cluster.counter("replayedSteps")).isEqualTo(steps);

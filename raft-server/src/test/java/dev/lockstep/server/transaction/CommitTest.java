@@ -348,7 +348,10 @@ final class CommitTest extends TransactionFixture {
     assertThat(cluster.proposed()).isZero();
   }
 
-  /** It began when the client had no session, and another one's values are not what it saw. */
+  /**
+   * The transaction began without a session, and the committing session has another
+   * last_insert_rowid().
+   */
   @Test
   void sessionWithOtherValuesThanTheTransactionSawIsCertified() throws Exception {
     cluster.execute(bob, "INSERT INTO account VALUES (50, 1)");

@@ -58,12 +58,12 @@ final class Interleaving implements AutoCloseable {
 
   private static final String COUNT = "UPDATE tally SET n = n + 1 WHERE id = 1";
 
-  /** Fails when it runs; what is behind it in a step is not executed then. */
+  /** A statement that fails when it runs, so that the rest of its step is not executed. */
   private static final String FAILING = "SELECT json_extract('no json', '$.a')";
 
   private final Random random;
 
-  /** Whether they touch single rows only. */
+  /** Whether the clients' statements address single rows by their keys. */
   private final boolean keyed;
 
   private final boolean hasJobs;
@@ -78,7 +78,9 @@ final class Interleaving implements AutoCloseable {
   /** What was proposed, in the order of the log. */
   private final List<Work> log = new ArrayList<>();
 
-  /** The committed transactions that have only read, until a state explains what they saw. */
+  /**
+   * The committed read-only transactions whose results the judge has not yet matched to a state.
+   */
   private final List<Work> readers = new ArrayList<>();
 
   int committed;
@@ -89,7 +91,7 @@ final class Interleaving implements AutoCloseable {
   private static final class Work {
     private final List<String> statements = new ArrayList<>();
 
-    /** The result of each statement; null if another work answers for it. */
+    /** The result of each statement; null if it is checked as part of another {@code Work}. */
     private final List<String> seen = new ArrayList<>();
 
     /** At READ COMMITTED: a reader for each query, with the transaction's statements before it. */
@@ -274,7 +276,10 @@ final class Interleaving implements AutoCloseable {
     }
   }
 
-  /** Has the queries of a committed transaction judged, by the states up to this one. */
+  /**
+   * Hands the queries of a committed transaction to the judge. Each must match a state up to {@code
+   * appliedAfter}.
+   */
   private void addQueries(Work work, int appliedAfter) {
     work.queries.forEach(query -> query.appliedAfter = appliedAfter);
     readers.addAll(work.queries);
@@ -380,7 +385,10 @@ final class Interleaving implements AutoCloseable {
     return text.toString();
   }
 
-  /** Runs what was committed, one after another, and compares what is seen with what was seen. */
+  /**
+   * Runs the committed work serially on plain SQLite, and compares the results with what the
+   * clients saw.
+   */
   private void judge() throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {

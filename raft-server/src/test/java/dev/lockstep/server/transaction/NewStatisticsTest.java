@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statistics change no key range, but they can change the plans of an open transaction. */
 final class NewStatisticsTest extends TransactionFixture {
-  /** Replicas could not stop the commit. */
+  /** Replicas apply every entry to its end, so the slow commit would block them. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void commitThatNewStatisticsHaveMadeSlowStaysOutOfTheLog(boolean hasLaterStep) throws Exception {

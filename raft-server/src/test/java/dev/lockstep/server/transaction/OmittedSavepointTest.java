@@ -57,6 +57,17 @@ final class OmittedSavepointTest extends TransactionFixture {
     cluster.assertEqual();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"fts4", "fts5"})
+  void restartedReplicaStoresASegmentForEachStep(String module) throws Exception {
+    given("CREATE VIRTUAL TABLE f USING " + module + "(body)");
+    useSavepointsOnlyOnTheLeader();
+
+    commit(begin(alice, "INSERT INTO f VALUES ('a')", "INSERT INTO f VALUES ('b')"));
+
+    cluster.assertEqual();
+  }
+
   @Test
   void restartedReplicaChecksDeferredConstraintsAlike() throws Exception {
     given("CREATE TABLE child(id REFERENCES t DEFERRABLE INITIALLY DEFERRED)");
@@ -69,6 +80,39 @@ final class OmittedSavepointTest extends TransactionFixture {
 
     assertThat(orphan.committed()).isInstanceOf(Failed.class);
     assertThat(stored("SELECT id FROM child")).containsExactly("1");
+    cluster.assertEqual();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT OR FAIL INTO t VALUES (2), (1)",
+        "INSERT INTO t VALUES (2), (9223372036854775807)",
+        "INSERT OR FAIL INTO t VALUES (2), (9223372036854775807), (NULL)"
+      })
+  void writeThatFailsHalfwayLeavesNothingOnARestartedReplica(String failing) throws Exception {
+    useSavepointsOnlyOnTheLeader();
+    TestTransaction transaction = begin(alice, "INSERT INTO t VALUES (1)");
+    assertThat(transaction.step(failing)).isInstanceOf(Failed.class);
+    transaction.step("INSERT INTO t VALUES (3)");
+
+    commit(transaction);
+
+    assertThat(stored("SELECT id FROM t")).containsExactly("1", "3");
+  }
+
+  @Test
+  void writeThatFailsOnlyAtTheCommitIsAConflictOnAllReplicas() throws Exception {
+    useSavepointsOnlyOnTheLeader();
+    TestTransaction transaction = begin(alice, "INSERT OR FAIL INTO t VALUES (1), (2)");
+    cluster.propose(
+        TestReplica.execute(bob, cluster.nextSequence(bob), "INSERT INTO t VALUES (2)"));
+    assertThat(transaction.commit()).isTrue();
+
+    cluster.deliverAll();
+
+    assertThat(((Failed) transaction.committed()).sqlState()).isEqualTo("40001");
+    assertThat(stored("SELECT id FROM t")).containsExactly("2");
     cluster.assertEqual();
   }
 

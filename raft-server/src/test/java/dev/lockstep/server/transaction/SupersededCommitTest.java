@@ -17,7 +17,7 @@ final class SupersededCommitTest extends TransactionFixture {
     lost.commit();
 
     Thread resumption =
-        new Thread(() -> cluster.registry().supersede(lost.start.clockMillis(), lost.start.seed()));
+        new Thread(() -> cluster.registry().supersede(lost.start.clock(), lost.start.seed()));
     resumption.start();
     await()
         .until(() -> !resumption.isAlive() || resumption.getState() == Thread.State.TIMED_WAITING);

@@ -40,7 +40,7 @@ final class TransactionLocksTest extends TransactionFixture {
     cluster.assertEqual();
   }
 
-  /** So many transactions of one kind, one after another. */
+  /** Commits {@code count} transactions with these steps, one after another. */
   private void commitEach(int count, String... steps) throws Exception {
     for (int i = 0; i < count; i++) {
       begin(alice, steps).commit();
@@ -367,7 +367,7 @@ final class TransactionLocksTest extends TransactionFixture {
     assertThat(rowsOf(scan.answer())).containsExactly("1");
   }
 
-  /** Whatever their order, clients that take their rows in one order all get through. */
+  /** Clients that all take their rows in ascending order all commit, however they interleave. */
   @Test
   void crowdOnFewRowsLosesNothing() throws Exception {
     Random random = new Random(1);

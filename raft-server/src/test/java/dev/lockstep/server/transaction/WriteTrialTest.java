@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a write is found to take before the log has it. */
+/** The trial run that measures the cost of a write before it enters the log. */
 final class WriteTrialTest {
-  /** Takes more than ten times what every write may. */
+  /** Takes more than ten times the operations that are granted to every write. */
   private static final String LONG =
       "INSERT INTO t SELECT max(x) + length(?) FROM (WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL"
           + " SELECT x + 1 FROM i LIMIT 2000000) SELECT x FROM i)";
@@ -61,7 +61,7 @@ final class WriteTrialTest {
     }
   }
 
-  /** An index that was made on the leader, and is to get its place in the log. */
+  /** An index that the leader has built, and whose entry is not yet in the log. */
   private static final class MadeIndex implements AutoCloseable {
     final LeaderAndFollower cluster;
     final SessionId alice;

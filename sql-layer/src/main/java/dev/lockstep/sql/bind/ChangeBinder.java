@@ -12,7 +12,8 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ConstraintNames;
-import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.catalog.Exclusions;
+import dev.lockstep.sql.catalog.RequiredKey;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -25,6 +26,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.Casts;
@@ -105,7 +107,6 @@ final class ChangeBinder {
         returning(
             insert.returning(),
             List.of(),
-            false,
             (earlier, value) -> earlier.beforeInsert(insert, value)));
   }
 
@@ -130,7 +131,7 @@ final class ChangeBinder {
     FromBinder sources = new FromBinder(queries, List.of(merge.source()), scope, outer);
     List<BoundChange.Target> targets = List.of();
     BoundQuery values = null;
-    ReferringKey key = referringKey();
+    RequiredKey key = referringKey();
     // A row that is not matched sees only the source.
     if (merge.values() != null) {
       targets = targets(merge.columns(), null);
@@ -158,10 +159,7 @@ final class ChangeBinder {
         values,
         key,
         returning(
-            merge.returning(),
-            List.of(merge.source()),
-            false,
-            (earlier, value) -> earlier.refuse()));
+            merge.returning(), List.of(merge.source()), (earlier, value) -> earlier.refuse()));
   }
 
   /** Whether a subquery can read the target's rowid, which no other name hides. */
@@ -188,7 +186,11 @@ final class ChangeBinder {
                 && (key.kind() == TableModel.Kind.PRIMARY_KEY
                     || key.kind() == TableModel.Kind.UNIQUE)
             ? key.columns()
-            : expressions.site().catalog().uniqueIndexes(table.name()).get(constraint.name());
+            : expressions
+                .site()
+                .catalog()
+                .uniqueIndexes(table.name())
+                .get(QualifiedName.beside(table.name(), constraint.name()));
     if (names == null) {
       throw expressions.located(
           Refusal.of(
@@ -200,13 +202,24 @@ final class ChangeBinder {
   }
 
   /** A BEFORE trigger may still supply the key, so the check is then left to its folding. */
-  private @Nullable ReferringKey referringKey() throws SQLException {
-    ReferringKey key = ReferringKey.of(table);
-    return key == null
-            || expressions.site().catalog().routines().triggersOf(table.name()).stream()
-                .anyMatch(trigger -> trigger.isBefore() && trigger.events().contains(Event.INSERT))
-        ? null
-        : key;
+  private @Nullable RequiredKey referringKey() throws SQLException {
+    RequiredKey key = RequiredKey.ofInsert(table);
+    return key == null || hasFoldedTrigger(Event.INSERT) ? null : key;
+  }
+
+  /** Without the dialect, programs may rely on SQLite's error. */
+  private @Nullable RequiredKey updatedKey() throws SQLException {
+    Site site = expressions.site();
+    RequiredKey key =
+        site.dialect().isPostgresql() && site.destination() == Site.Destination.STATEMENT
+            ? RequiredKey.ofUpdate(table)
+            : null;
+    return key == null || hasFoldedTrigger(Event.UPDATE) ? null : key;
+  }
+
+  private boolean hasFoldedTrigger(Event event) throws SQLException {
+    return expressions.site().catalog().routines().triggersOf(table.name()).stream()
+        .anyMatch(trigger -> trigger.isFolded() && trigger.events().contains(event));
   }
 
   private BoundChange.Upsert upsert(StatementTree.Upsert upsert)
@@ -218,11 +231,38 @@ final class ChangeBinder {
     List<Bound> index = queries.values(upsert.index(), scope);
     expressions.moveTo(site);
     scope.addQualified(new Source("excluded", columns));
+    List<String> exclusions = skippedExclusions(upsert);
     return new BoundChange.Upsert(
+        exclusions,
         index,
-        keyColumns(upsert.constraint()),
+        exclusions.isEmpty() ? keyColumns(upsert.constraint()) : List.of(),
         set(upsert.assignments(), scope),
         queries.ofOneRow(upsert.clauses(), scope));
+  }
+
+  /** Returns the exclusion constraints whose violations an ON CONFLICT covers. */
+  private List<String> skippedExclusions(StatementTree.Upsert upsert)
+      throws StatementException, SQLException {
+    ObjectName named = upsert.constraint();
+    boolean doesNothing = upsert.assignments().isEmpty();
+    if (named == null && (upsert.key() != null || !doesNothing)) {
+      return List.of();
+    }
+    List<String> names =
+        Exclusions.namesOn(table.name(), expressions.site().catalog()).stream()
+            .filter(
+                name -> named == null || SqlNames.same(QualifiedName.localPart(name), named.name()))
+            .toList();
+    if (!names.isEmpty() && !doesNothing) {
+      throw Refusal.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          "ON CONFLICT DO UPDATE not supported with exclusion constraints");
+    } else if (!names.isEmpty() && expressions.site().destination() == Site.Destination.TRIGGER) {
+      throw Refusal.unsupported(
+          "ON CONFLICT cannot cover an exclusion constraint here; let the trigger execute a"
+              + " function");
+    }
+    return names;
   }
 
   BoundChange searched(StatementTree.SearchedChange change)
@@ -256,14 +296,15 @@ final class ChangeBinder {
         with,
         from,
         assignments,
+        assignments.isEmpty() ? null : updatedKey(),
         mayBeTable(read),
         isJoinedDelete && hasRowid(),
         conditions,
         queries.limits(change.limit(), scope),
         returning(
-            change.returning(),
-            change.from(),
-            isJoinedDelete,
+            change,
+            scope,
+            changed,
             (earlier, value) ->
                 change instanceof StatementTree.Delete
                     ? earlier.beforeDelete(findsOneRow, value)
@@ -333,31 +374,84 @@ final class ChangeBinder {
     }
   }
 
-  /** In RETURNING, SQLite knows the table only by its own name, and no joined table at all. */
-  private Results returning(
-      List<Output> outputs, List<Join> joined, boolean refusesStar, EarlierRows.Remedy remedy)
+  /** Binds the RETURNING of an INSERT or a MERGE, which cannot read the joined tables. */
+  private Results returning(List<Output> outputs, List<Join> joined, EarlierRows.Remedy remedy)
       throws StatementException, SQLException {
     for (Output output : outputs) {
-      Expression node = output.expression();
-
-      if ((refusesStar && node.form() == Form.STAR && node.qualifier() == null)
-          || node.contains(part -> isOfJoined(part, joined))) {
-        throw expressions.located(
-            Refusal.unsupported(
-                "RETURNING cannot read joined tables; return columns of "
-                    + target.alias()
-                    + ", or use a subquery"),
-            node.span());
+      if (output.expression().contains(part -> isOfJoined(part, joined))) {
+        throw joinedRefusal("in MERGE", output.expression().span());
       }
     }
-    Scope scope = Scope.of(target.table(), columns, outer);
-    if (!SqlNames.same(target.alias(), target.table())) {
-      scope.addQualified(new Source(target.alias(), columns, Source.Role.RETURNED_ALIAS));
+    return returning(
+        outputs,
+        new ReturningBinder(queries, target, columns, outer, List.of(), List.of(), false),
+        remedy);
+  }
+
+  /** Binds the RETURNING of an UPDATE or DELETE, whose other tables are in the scope. */
+  private Results returning(
+      StatementTree.SearchedChange change, Scope scope, Source changed, EarlierRows.Remedy remedy)
+      throws StatementException, SQLException {
+    List<Source> joined = scope.sources().stream().filter(each -> each != changed).toList();
+    String obstacle = joined.isEmpty() ? null : obstacleToJoinedValues(change);
+    boolean starHasJoined =
+        !joined.isEmpty()
+            && (change instanceof StatementTree.Delete
+                || (obstacle == null
+                    // Programs for 0.4.0 expect only the columns of the changed table.
+                    && !expressions.site().catalog().options().mayBeOfReleasedUrl()
+                    && !expressions.site().dialect().isInUpgrade()
+                    && joined.stream().allMatch(each -> each.alias() != null)));
+    ReturningBinder binder =
+        new ReturningBinder(
+            queries, target, columns, outer, joined, scope.slots(null), starHasJoined);
+    Results results = returning(change.returning(), binder, remedy);
+    for (Results.Item item : joined.isEmpty() ? List.<Results.Item>of() : results.items()) {
+      List<Bound> parts = new ArrayList<>();
+      item.values().forEach(value -> value.forEach(parts::add));
+      if (parts.stream().anyMatch(binder::needsJoinedTable)) {
+        throw joinedRefusal("as whole rows, in subqueries or without a name", item.tree().span());
+      } else if (obstacle != null && parts.stream().anyMatch(Bound::isReturnedFromJoin)) {
+        throw joinedRefusal(obstacle, item.tree().span());
+      }
     }
+    return results;
+  }
+
+  /** The joined values are held under the changed row's rowid, while SET is computed. */
+  private @Nullable String obstacleToJoinedValues(StatementTree.SearchedChange change)
+      throws SQLException {
+    if (!hasRowid()) {
+      return "beside a view, or a table without a rowid";
+    } else if (change.assignments().stream()
+        .flatMap(each -> each.columns().stream())
+        .anyMatch(this::isRowid)) {
+      return "while the primary key changes";
+    }
+    return change instanceof StatementTree.Delete
+            || change.assignments().stream().anyMatch(each -> each.columns().size() == 1)
+        ? null
+        : "if SET only assigns lists of columns";
+  }
+
+  private boolean isRowid(String name) {
+    CatalogTable.Column column = table.column(name);
+    return column == null || column.rowid();
+  }
+
+  private StatementException joinedRefusal(String where, Span place) {
+    return expressions.located(
+        Refusal.unsupported(
+            "RETURNING cannot read joined tables %s; return columns of %s, or use a subquery"
+                .formatted(where, target.alias())),
+        place);
+  }
+
+  private Results returning(List<Output> outputs, ReturningBinder binder, EarlierRows.Remedy remedy)
+      throws StatementException, SQLException {
+    Scope scope = binder.scope();
     Set<String> read = new HashSet<>();
-    Results results =
-        queries.noting(
-            read, () -> new ResultBinder(queries, scope).bind(outputs, ResultBinder.Kind.LABELLED));
+    Results results = queries.noting(read, () -> binder.bind(outputs, scope));
     new Placement(scope).checkSingleRow(results.values());
     return read.contains(SqlNames.lower(table.name()))
         ? new EarlierRows(queries, target, table, scope).shownTo(results, remedy)

@@ -54,6 +54,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
       }
     }
     ExpressionBinder.refuseOtherPrecedence(node, sides);
+    new ComparedOids(expressions, node, scope).alignSides(sides);
     Bound comparison = new Bound(node, expressions.source(), typeOf(node), sides);
     check(node, Rows.sidesOf(comparison).stream().map(Rows::valuesOf).toList());
     return comparison;
@@ -126,6 +127,7 @@ record ComparisonBinder(ExpressionBinder expressions) {
     }
     if (list.form() != Form.ARRAY || list.operands().isEmpty() || !isMembership(node)) {
       operands.add(expressions.value(array, scope));
+      new ComparedOids(expressions, node, scope).alignWithArray(operands);
       return expressions.apply(node, operands, List.of(), scope);
     }
     for (Expression member : list.operands()) {

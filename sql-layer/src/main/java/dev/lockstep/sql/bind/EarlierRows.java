@@ -119,7 +119,7 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
         .forEach(each -> each.columns().forEach(name -> changing.add(SqlNames.lower(name))));
     Routines routines = catalog().routines();
     for (FunctionTrigger trigger : routines.triggersOf(table.name())) {
-      if (trigger.isBefore() && trigger.events().contains(Event.UPDATE)) {
+      if (trigger.isFolded() && trigger.events().contains(Event.UPDATE)) {
         Routine function = routines.withoutInputs(trigger.function());
         table.columns().stream()
             .filter(column -> function == null || function.mayAssignToRow(column.name()))

@@ -108,7 +108,7 @@ final class ExpressionBinder {
       throw Refusal.tooDeep();
     }
     try {
-      Bound bound = bindByForm(node, scope);
+      Bound bound = CollationBinder.derived(bindByForm(node, scope));
       return site.hasSessionZone() && bound.type().hasZone()
           ? bound.withType(bound.type().withZoneDeclared())
           : bound;
@@ -152,9 +152,9 @@ final class ExpressionBinder {
     if (lowered != null) {
       return lowered;
     }
-    Template lookup = views.definitionOf(node);
-    if (lookup != null) {
+    if (views.defines(node)) {
       List<Bound> name = values(node.operands(), scope);
+      Template lookup = views.definitionOf(node, name);
       Application call = new Application(node.name(), node, name, List.of(), name, site);
       return inliner.inline(lookup, call, scope).inlinedFor(node);
     } else if (WholeRows.isNullTest(node, scope)) {
@@ -267,6 +267,7 @@ final class ExpressionBinder {
       operands.add(Operators.passesOverflowOn(node) ? operand : checked(operand));
     }
     refuseOtherPrecedence(node, operands);
+    new ComparedOids(this, node, scope).alignOperands(operands);
     return apply(node, operands, values(node.clauses(), scope), scope);
   }
 

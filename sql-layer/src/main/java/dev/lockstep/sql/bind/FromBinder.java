@@ -258,7 +258,7 @@ final class FromBinder {
             : queries.expressions().views().queryOf(named, Name.all(join.columns()));
     if (view != null) {
       return new BoundJoin.Inlined(
-          query(view),
+          CollationBinder.ofCatalog(query(view)),
           Objects.requireNonNullElse(join.alias(), SqlNames.lower(named.name())),
           false);
     }
@@ -274,20 +274,24 @@ final class FromBinder {
         .within(view, List.of(), () -> queries.query(view.body().query(), new Scope(null)));
   }
 
-  /** Applies the list of columns after an alias. */
+  /** Applies the list of columns after an alias. Further columns keep their names. */
   private static Relation renamed(Relation relation, Join join) throws StatementException {
     if (join.columns().isEmpty()) {
       return relation;
     }
     List<Relation.Column> visible =
         relation.columns().stream().filter(column -> !column.hidden()).toList();
-    if (relation.complete() && visible.size() != join.columns().size()) {
+    if (relation.complete() && visible.size() < join.columns().size()) {
       throw Refusal.of(
           Refusal.SYNTAX,
           "table %s has %s values for %s columns"
               .formatted(join.alias(), visible.size(), join.columns().size()));
     }
-    return new Relation(visible, relation.complete()).renamed(join.columns());
+    List<String> all = new ArrayList<>(join.columns());
+    if (relation.complete()) {
+      visible.stream().skip(all.size()).map(Relation.Column::name).forEach(all::add);
+    }
+    return new Relation(visible, relation.complete()).renamed(all);
   }
 
   private Rows named(QueryTree.Named named) throws StatementException, SQLException {

@@ -10,6 +10,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.type.function.Application;
+import dev.lockstep.sql.type.function.HeldOperands;
 import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.List;
@@ -56,6 +57,13 @@ final class Inliner {
         new Frame(
             template, call.operands(), call, new int[call.size()], call.syntax().query(), frame);
     Bound body = in(inner, () -> expressions.bind(template.body(), scope));
+    if (!HeldOperands.holds(template) || HeldOperands.readsLater(body)) {
+      for (int index = 0; index < call.size(); index++) {
+        if (inner.uses()[index] > 1) {
+          call.requireRepeatable(index);
+        }
+      }
+    }
     if (body.size() > NODES_MAX) {
       throw Refusal.tooDeep();
     }
@@ -94,9 +102,7 @@ final class Inliner {
   Bound argument(Expression parameter) throws StatementException {
     Frame present = Objects.requireNonNull(frame);
     int index = Integer.parseInt(parameter.name()) - 1;
-    if (++present.uses()[index] == 2 && present.call() != null) {
-      present.call().requireRepeatable(index);
-    }
+    present.uses()[index]++;
     Bound argument = present.arguments().get(index).unchecked();
     Template template = present.template();
     Span place = parameter.span();

@@ -270,9 +270,7 @@ final class MentionRecorder {
         fields.add(new Mentions.Field(source, value.name(), table == null ? null : table.name()));
       }
     }
-    if (isLabelled) {
-      stars.add(new Mentions.Star(star.span(), canBeListed ? fields : List.of()));
-    }
+    stars.add(new Mentions.Star(star.span(), canBeListed ? fields : List.of(), isLabelled));
   }
 
   /** Binds the names and queries of an expression. */

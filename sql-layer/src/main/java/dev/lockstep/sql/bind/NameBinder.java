@@ -165,6 +165,12 @@ final class NameBinder {
   Bound wholeRow(Expression node, Scope scope) throws StatementException {
     Source source = expressions.rows().sourceOf(node, scope);
     String alias = Objects.requireNonNullElse(node.qualifier(), node.name());
+    for (Scope each = scope; each != null; each = each.outer()) {
+      if (source.role() == Source.Role.RETURNED_ALIAS && each.sources().contains(source)) {
+        // In RETURNING, SQLite knows the table only by its name.
+        alias = Objects.requireNonNull(each.sources().get(0).alias());
+      }
+    }
     return new Bound(
         node,
         expressions.source(),

@@ -1,13 +1,16 @@
 package dev.lockstep.sql.bind;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.Template;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.function.SetFunction;
 import dev.lockstep.sql.type.paraphrase.Name;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +37,31 @@ public interface SchemaViews {
     return null;
   }
 
+  /** Whether a node is a lookup such as {@code 't'::regclass}. */
+  default boolean defines(Expression node) {
+    return false;
+  }
+
+  /** Returns the definition of a node that this {@link #defines}. */
+  default Template definitionOf(Expression node, List<Bound> operands)
+      throws StatementException, SQLException {
+    throw new IllegalArgumentException(node.name());
+  }
+
   /**
-   * Returns the definition of a lookup such as {@code 't'::regclass}, or null for any other node.
+   * One of some values that are compared.
+   *
+   * @param origins the value, or the expressions that yield a subquery's column
+   * @param isFixed whether the value cannot be converted, as the elements of an array cannot
    */
-  default @Nullable Template definitionOf(Expression node) throws StatementException, SQLException {
-    return null;
+  record Compared(SqlType type, List<Bound> origins, boolean isFixed) {}
+
+  /**
+   * Makes an OID's number comparable with its name. Returns the definitions that convert values, by
+   * their indexes.
+   */
+  default Map<Integer, Template> conversionsOf(List<Compared> values)
+      throws StatementException, SQLException {
+    return Map.of();
   }
 }

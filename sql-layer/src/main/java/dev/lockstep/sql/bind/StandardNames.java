@@ -100,7 +100,7 @@ final class StandardNames {
     Expression name = key.bare();
     Reference column =
         key.ungrouped().form() == Form.COLLATE
-                && SqlNames.same("BINARY", key.ungrouped().name())
+                && !SqlNames.lower(key.ungrouped().name()).matches("nocase|rtrim")
                 && expressions.site().dialect().isPostgresql()
                 && applyTo(name)
                 && scope.hasAlias(name.name())

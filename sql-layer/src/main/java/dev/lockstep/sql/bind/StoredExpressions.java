@@ -35,7 +35,7 @@ record StoredExpressions(ExpressionBinder expressions) {
           ? null
           : expressions.bind(Paraphrases.clock(clock).body(), scope).inlinedFor(node);
     }
-    SqlType marked = node.form() == Form.CAST ? MarkedTypes.read(node.name()) : null;
+    SqlType marked = MarkedTypes.typeOf(node);
     if (marked == null) {
       return null;
     }

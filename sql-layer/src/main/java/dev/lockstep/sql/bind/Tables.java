@@ -90,11 +90,11 @@ final class Tables {
     }
     List<Relation.Column> columns = new ArrayList<>();
     for (CatalogTable.Column column : table.columns()) {
-      String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
-      SqlType type =
-          SqlType.of(declaredType(table, column))
-              .declaredAs(column.declaration())
-              .withCollation(collation);
+      String collation = collations.get(SqlNames.lower(column.name()));
+      SqlType type = SqlType.of(declaredType(table, column)).declaredAs(column.declaration());
+      if (collation != null) {
+        type = CollationBinder.ofColumn(type, collation);
+      }
       String label = table.name() + "." + column.name();
       // With NULLS LAST after ORDER BY rank, a full-text table could not do the sorting itself.
       boolean notNull = column.notNull() || (table.virtual() && column.hidden());
@@ -120,7 +120,8 @@ final class Tables {
     if (column != null && table.view() == null) {
       type = declaredType(table, column);
     } else if (column != null) {
-      type = Objects.requireNonNull(relation(table).column(name)).type().toColumnType();
+      SqlType ofView = Objects.requireNonNull(relation(table).column(name)).type();
+      type = ofView.isWide() ? ofView.toColumnType().widened() : ofView.toColumnType();
     }
     return new BoundChange.Target(name, table.name() + "." + name, type);
   }

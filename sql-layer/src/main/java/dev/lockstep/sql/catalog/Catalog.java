@@ -15,7 +15,6 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -35,18 +34,20 @@ import java.util.stream.Stream;
 
 /**
  * What the translators know about a database: its {@link Schema}, the client's dialect, and
- * SQLite's compiler. The catalog compiles statements, and never executes them. Not thread-safe.
+ * SQLite's compiler. The catalog compiles statements, and reads rows only for its {@link #samples}.
+ * Not thread-safe.
  */
 public final class Catalog {
   /** SQLite's schema table has no row for itself. */
   private static final String SCHEMA_TABLE = "sqlite_schema";
 
   private final Connection connection;
-  private final ClientDialect dialect;
+  private final ClientOptions options;
   private final boolean standard;
   private final Schema.Source source;
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final TableIndexes indexes = new TableIndexes(this);
+  private final TableSamples samples;
 
   /** Null until it is needed in SQLite's mode, where most statements need no translation. */
   private Schema schema;
@@ -54,10 +55,16 @@ public final class Catalog {
   /** Takes a connection, and the source of the schema that it sees. */
   public Catalog(Connection connection, ClientDialect dialect, Schema.Source source)
       throws SQLException {
+    this(connection, ClientOptions.of(dialect), source);
+  }
+
+  public Catalog(Connection connection, ClientOptions options, Schema.Source source)
+      throws SQLException {
     this.connection = connection;
-    this.dialect = dialect;
+    this.options = options;
     this.standard = SqlMode.isStandard(connection);
     this.source = source;
+    this.samples = new TableSamples(connection);
     refresh();
   }
 
@@ -85,7 +92,16 @@ public final class Catalog {
 
   /** Returns the dialect of the client whose statements are translated with this catalog. */
   public ClientDialect dialect() {
-    return dialect;
+    return options.dialect();
+  }
+
+  public ClientOptions options() {
+    return options;
+  }
+
+  /** Returns the objects as the session's search path shows them. */
+  public Namespace namespace() {
+    return new Namespace(standardSchema(), options);
   }
 
   /** See {@link Schema#name}. */
@@ -93,7 +109,7 @@ public final class Catalog {
     return standardSchema().name();
   }
 
-  /** Whether this is one of the names of the only schema. */
+  /** Whether this is one of the names of {@code public}. */
   public boolean isThisSchema(String name) {
     return SqlNames.same(name, schemaName())
         || SqlNames.same(name, Schema.PUBLIC)
@@ -109,12 +125,20 @@ public final class Catalog {
     return indexes;
   }
 
+  public TableSamples samples() {
+    return samples;
+  }
+
   public Routines routines() {
     return standardSchema().routines();
   }
 
   public Optional<String> databaseName() throws SQLException {
     return DatabaseName.read(connection);
+  }
+
+  public Collations collations() {
+    return standardSchema().collations();
   }
 
   public UserTypes types() {
@@ -355,26 +379,9 @@ public final class Catalog {
     return unique;
   }
 
-  /** Returns a table that has a constraint of this name, or null. */
-  public TableModel tableWithConstraint(String name) throws SQLException {
-    String lower = SqlNames.lower(name);
-    boolean mayBeClipped = name.getBytes(StandardCharsets.UTF_8).length >= 57;
-    return schema().objects(Kind.TABLE).stream()
-        .filter(
-            table ->
-                table.constraintNames().contains(lower) || beginsLike(lower, table, mayBeClipped))
-        .map(SchemaObject::table)
-        .filter(table -> new ConstraintNames(table).find(name) != null)
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** A generated name begins with the table's name, of which it may keep as few as 7 characters. */
-  private static boolean beginsLike(String name, SchemaObject table, boolean mayBeClipped) {
-    String start = table.id().storedName();
-    return mayBeClipped
-        ? name.regionMatches(0, start, 0, Math.min(7, start.length()))
-        : name.startsWith(start) && name.startsWith("_", start.length());
+  /** See {@link Schema#tableWithConstraint}. */
+  public TableModel tableWithConstraint(String stored) throws SQLException {
+    return schema().tableWithConstraint(stored);
   }
 
   /** Returns the name of another table or a view that refers to the given table, or null. */

@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -73,7 +74,7 @@ public final class ConstraintNames {
         constraint.kind() == Kind.PRIMARY_KEY
             || (constraint.rule() instanceof Constraint.Check && columns.size() > 1);
     return GeneratedNames.of(
-        SqlNames.lower(table.name()),
+        SqlNames.lower(QualifiedName.localPart(table.name())),
         omitsColumns ? List.of() : columns,
         label(constraint),
         attempt);

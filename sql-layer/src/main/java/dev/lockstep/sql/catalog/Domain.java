@@ -10,8 +10,10 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -19,17 +21,20 @@ import java.util.TreeMap;
 /**
  * A type with constraints. All SQL is as the client wrote it.
  *
+ * @param collation the name after COLLATE, or null
  * @param defaultValue null if there is none
  * @param checks the conditions on VALUE, by the names of their constraints
  */
 public record Domain(
     String name,
     String baseType,
+    String collation,
     String defaultValue,
     boolean notNull,
     Map<String, String> checks) {
   public static Domain of(String sql, Definition.CreateDomain create) throws StatementException {
-    Domain domain = new Domain(create.name().name(), create.type().text(), null, false, Map.of());
+    Domain domain =
+        new Domain(create.name().name(), create.type().text(), null, null, false, Map.of());
     for (Constraint constraint : create.constraints()) {
       domain = domain.with(sql, constraint);
     }
@@ -40,17 +45,22 @@ public record Domain(
   public Domain with(String sql, Constraint constraint) throws StatementException {
     if (constraint.rule() instanceof Constraint.Default given) {
       return withDefault(given.value().span().in(sql));
+    } else if (constraint.rule() instanceof Constraint.Collation own) {
+      return withCollation(own.name());
     } else if (constraint.rule() instanceof Constraint.Nullable nullable) {
       return withNotNull(!nullable.allowed());
     } else if (constraint.rule() instanceof Constraint.Check check
         && constraint.clauses().isEmpty()) {
-      String key = SqlNames.lower(Objects.requireNonNullElse(constraint.name(), name + "_check"));
+      String key =
+          SqlNames.lower(
+              Objects.requireNonNullElse(
+                  constraint.name(), QualifiedName.localPart(name) + "_check"));
       for (int i = 1; checks.containsKey(key); i++) {
         if (constraint.name() != null) {
           throw Refusal.of(
               SqlState.DUPLICATE_OBJECT, "domain " + name + " already has a constraint " + key);
         }
-        key = SqlNames.lower(name) + "_check" + i;
+        key = SqlNames.lower(QualifiedName.localPart(name)) + "_check" + i;
       }
       return withCheck(key, check.condition().span().in(sql));
     }
@@ -59,28 +69,45 @@ public record Domain(
   }
 
   public Domain withName(String other) {
-    return new Domain(other, baseType, defaultValue, notNull, checks);
+    return new Domain(other, baseType, collation, defaultValue, notNull, checks);
+  }
+
+  public Domain withCollation(String other) {
+    return new Domain(name, baseType, other, defaultValue, notNull, checks);
+  }
+
+  /** Returns the COLLATE clause after a blank, or an empty text. */
+  public String collateClause() {
+    return collation == null ? "" : " COLLATE " + SqlNames.quoted(collation);
+  }
+
+  /** Returns the base type for a column, with the domain's collation unless it has its own. */
+  public String typeFor(List<Constraint> ofColumn) {
+    boolean hasOwn =
+        ofColumn.stream().anyMatch(each -> each.rule() instanceof Constraint.Collation);
+    return baseType + (hasOwn ? "" : collateClause());
   }
 
   public Domain withDefault(String value) {
-    return new Domain(name, baseType, value, notNull, checks);
+    return new Domain(name, baseType, collation, value, notNull, checks);
   }
 
   public Domain withNotNull(boolean required) {
-    return new Domain(name, baseType, defaultValue, required, checks);
+    return new Domain(name, baseType, collation, defaultValue, required, checks);
   }
 
   /** Sets a check, or removes it if the condition is null. */
   public Domain withCheck(String constraint, String condition) {
     Map<String, String> changed = new TreeMap<>(checks);
     changed.compute(SqlNames.lower(constraint), (key, old) -> condition);
-    return new Domain(name, baseType, defaultValue, notNull, changed);
+    return new Domain(name, baseType, collation, defaultValue, notNull, changed);
   }
 
   /** Returns the statement that creates this domain. */
   public String sql() {
     StringBuilder sql =
-        new StringBuilder("CREATE DOMAIN " + SqlNames.quoted(name) + " AS " + baseType);
+        new StringBuilder(
+            "CREATE DOMAIN " + SqlNames.quoted(name) + " AS " + baseType + collateClause());
     sql.append(notNull ? " NOT NULL" : "")
         .append(defaultValue == null ? "" : " DEFAULT " + defaultValue);
     checks.forEach(

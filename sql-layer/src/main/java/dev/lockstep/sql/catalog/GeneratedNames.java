@@ -3,6 +3,8 @@ package dev.lockstep.sql.catalog;
 import dev.lockstep.sql.runtime.value.TypeKey;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.GinDefinition;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -38,11 +40,14 @@ public final class GeneratedNames {
   }
 
   /**
-   * Joins the parts of a name, and shortens the longer one until the name fits.
+   * Joins the parts of a name, and shortens the longer one until the name fits. The result is a
+   * stored name in the table's schema.
    *
    * @param attempt how many earlier choices were taken; it follows the label unless it is 0
    */
-  public static String of(String table, List<String> columns, String label, int attempt) {
+  public static String of(String storedTable, List<String> columns, String label, int attempt) {
+    QualifiedName owner = QualifiedName.ofStored(storedTable);
+    String table = owner.name();
     String ending = "_" + label + (attempt == 0 ? "" : attempt);
     String middle = String.join("_", columns);
     String separator = columns.isEmpty() ? "" : "_";
@@ -55,7 +60,9 @@ public final class GeneratedNames {
         middleBytes--;
       }
     }
-    return clipped(table, tableBytes) + separator + clipped(middle, middleBytes) + ending;
+    return owner
+        .sibling(clipped(table, tableBytes) + separator + clipped(middle, middleBytes) + ending)
+        .stored();
   }
 
   /** Returns the first name that no table, view, index or constraint has. */
@@ -86,14 +93,18 @@ public final class GeneratedNames {
     return switch (key.form()) {
       case SORT_KEY, COLLATE, GROUP, CAST, POSTFIX_CAST -> nameOf(key.operand(0));
       case COLUMN -> key.name();
-      case CALL -> key.name().replaceFirst("^lockstep_", "");
+      case CALL ->
+          key.isCallOf(GinDefinition.KEY) && key.operands().size() == 2
+              ? nameOf(key.operand(1))
+              : key.name().replaceFirst("^lockstep_", "");
       default -> "expr";
     };
   }
 
   /** Returns a name as PostgreSQL stores it. */
   public static String clipped(String name) {
-    return clipped(name, BYTES_MAX);
+    QualifiedName parts = QualifiedName.ofStored(name);
+    return parts.sibling(clipped(parts.name(), BYTES_MAX)).stored();
   }
 
   private static String clipped(String name, int bytesMax) {

@@ -13,6 +13,7 @@ import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -45,6 +46,19 @@ public final class IndexTerms {
     return catalog.indexesOf(table).stream()
         .flatMap(index -> Stream.ofNullable(ofUnique(index.parsedStored())))
         .toList();
+  }
+
+  /** Returns the stored terms of a unique index whose author has written these. */
+  public static Optional<IndexTerms> ofUniqueIndexWrittenAs(
+      IndexKey key, Catalog catalog, String table) throws SQLException {
+    IndexTerms target = new IndexTerms("", key);
+    for (SchemaObject index : catalog.indexesOf(table)) {
+      IndexTerms written = ofUnique(index.parsedWritten());
+      if (written != null && written.isFoundBy(target, cast -> false)) {
+        return Optional.ofNullable(ofUnique(index.parsedStored()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static @Nullable IndexTerms ofUnique(@Nullable ParsedStatement definition) {
@@ -115,7 +129,11 @@ public final class IndexTerms {
    */
   public @Nullable String keyLike(
       IndexTerms other, Predicate<Expression> isIgnored, Map<String, String> columns) {
-    return like(key.sortKeys().stream().map(each -> each.operand(0)), other, isIgnored, columns);
+    Stream<Expression> values =
+        key.sortKeys().stream()
+            .map(each -> each.operand(0))
+            .map(value -> value.form() == Form.COLLATE ? value.operand(0) : value);
+    return like(values, other, isIgnored, columns);
   }
 
   /** Like {@link #keyLike}, for the parts that AND joins in the condition. */
@@ -123,6 +141,34 @@ public final class IndexTerms {
       IndexTerms other, Predicate<Expression> isIgnored, Map<String, String> columns) {
     return like(
         Stream.ofNullable(key.where()).flatMap(IndexTerms::conjuncts), other, isIgnored, columns);
+  }
+
+  /**
+   * Whether this partial index has a target's keys, and the target's condition has all the terms of
+   * its own. PostgreSQL then takes the index for that target.
+   */
+  public boolean isImpliedBy(IndexTerms target, Predicate<Expression> isIgnored) {
+    return keys(isIgnored).equals(target.keys(isIgnored))
+        && key.where() != null
+        && target.key.where() != null
+        && tests(target.key.where(), isIgnored).containsAll(tests(key.where(), isIgnored));
+  }
+
+  private static List<String> tests(Expression condition, Predicate<Expression> isIgnored) {
+    return conjuncts(condition).map(term -> test(term, true, isIgnored)).toList();
+  }
+
+  /** Returns one shape for {@code live} and {@code live = true}, and one for their negations. */
+  private static String test(Expression term, boolean holds, Predicate<Expression> isIgnored) {
+    Expression node = term.ungrouped();
+    if (node.form() == Form.PREDICATE && node.name().equals("NOT")) {
+      return test(node.operand(0), !holds, isIgnored);
+    } else if (node.form() == Form.COMPARISON
+        && node.name().equals("=")
+        && (node.operand(1).isWord("TRUE") || node.operand(1).isWord("FALSE"))) {
+      return test(node.operand(0), holds == node.operand(1).isWord("TRUE"), isIgnored);
+    }
+    return holds + shape(node, isIgnored);
   }
 
   private static Stream<Expression> conjuncts(Expression condition) {
@@ -158,9 +204,16 @@ public final class IndexTerms {
     return key.sortKeys().stream().map(each -> shape(each.operand(0), isIgnored)).sorted().toList();
   }
 
+  /** Whether two expressions over the columns of one row differ only in their spelling. */
+  public static boolean areAlike(Expression one, Expression other) {
+    return shape(one, cast -> false).equals(shape(other, cast -> false));
+  }
+
   /** Returns a text that is the same for all spellings of an expression. */
   private static String shape(Expression node, Predicate<Expression> isIgnored) {
-    if (node.form() == Form.GROUP || (node.form() == Form.CAST && isIgnored.test(node))) {
+    if (node.form() == Form.GROUP
+        || (node.form() == Form.COLLATE && !Collations.isOfSqlite(node.name()))
+        || (node.form() == Form.CAST && isIgnored.test(node))) {
       return shape(node.operand(0), isIgnored);
     }
     return node.form()

@@ -51,11 +51,12 @@ public record Mentions(List<Mention> all, boolean isExact, Layout layout) {
   public record Label(Span result, Span column, boolean isImplied) {}
 
   /**
-   * A star whose columns' names matter.
+   * A star in a select list.
    *
    * @param fields its columns, or none if a list cannot replace it
+   * @param isLabelled whether its columns' names matter
    */
-  public record Star(Span span, List<Field> fields) {}
+  public record Star(Span span, List<Field> fields, boolean isLabelled) {}
 
   /**
    * A column of a {@link Star}.

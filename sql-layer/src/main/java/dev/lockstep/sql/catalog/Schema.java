@@ -2,7 +2,9 @@ package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,14 +14,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One version of a database's objects. It is immutable and thread-safe, and needs no connection.
  * Names are compared without case, and lists are in the order of the objects' creation.
  */
 public final class Schema {
-  /** The name of a database's only schema. */
-  public static final String PUBLIC = "public";
+  /** The schema that every database has. */
+  public static final String PUBLIC = QualifiedName.PUBLIC;
 
   public static final Schema EMPTY = new Schema(List.of());
 
@@ -42,13 +45,20 @@ public final class Schema {
   private final Map<ObjectId, SchemaObject> byId;
   private final Map<String, SchemaObject> byStoredForm;
   private final Supplier<Map<ObjectId, List<SchemaObject>>> byOwner = Lazy.of(this::groupByOwner);
+  private final Supplier<Map<Integer, SchemaObject>> byOid = Lazy.of(this::indexByOid);
   private final Supplier<Set<String>> temporaryNames = Lazy.of(this::findTemporaryNames);
   private final Supplier<String> name = Lazy.of(this::findName);
+  private final Supplier<List<String>> schemas = Lazy.of(this::findSchemas);
   private final Supplier<UserTypes> types = Lazy.of(() -> new UserTypes(objects(Kind.TYPE)));
+  private final Supplier<Collations> collations =
+      Lazy.of(() -> new Collations(objects(Kind.COLLATION)));
   private final Supplier<Routines> routines =
       Lazy.of(() -> new Routines(objects(Kind.ROUTINE, Kind.FUNCTION_TRIGGER)));
   private final Supplier<SequenceCatalog> sequences =
       Lazy.of(() -> new SequenceCatalog(objects(Kind.TABLE, Kind.SEQUENCE)));
+
+  private final Supplier<List<MaterializedView>> materializedViews =
+      Lazy.of(this::findMaterializedViews);
 
   public Schema(List<SchemaObject> objects) {
     this.objects = List.copyOf(objects);
@@ -69,6 +79,23 @@ public final class Schema {
     return objects(Kind.SCHEMA_NAME).stream().map(SchemaObject::name).findAny().orElse(PUBLIC);
   }
 
+  /** Returns the names of the schemas. The first is {@code public}, whatever its second name. */
+  public List<String> schemas() {
+    return schemas.get();
+  }
+
+  private List<String> findSchemas() {
+    return Stream.concat(Stream.of(PUBLIC), objects(Kind.SCHEMA).stream().map(SchemaObject::name))
+        .toList();
+  }
+
+  /** Returns the one of the {@link #schemas} that a name means, or null. */
+  public String schemaNamed(String name) {
+    return SqlNames.same(name, name())
+        ? PUBLIC
+        : schemas().stream().filter(each -> SqlNames.same(each, name)).findAny().orElse(null);
+  }
+
   public List<SchemaObject> objects() {
     return objects;
   }
@@ -81,6 +108,17 @@ public final class Schema {
   /** Returns an object, or null. */
   public SchemaObject object(ObjectId id) {
     return byId.get(id);
+  }
+
+  /** Returns the object that has this {@link SchemaObject#oid}, or null. */
+  public SchemaObject byOid(int oid) {
+    return byOid.get().get(oid);
+  }
+
+  private Map<Integer, SchemaObject> indexByOid() {
+    return objects.stream()
+        .filter(object -> object.kind() != Kind.INTERNAL)
+        .collect(Collectors.toUnmodifiableMap(SchemaObject::oid, object -> object));
   }
 
   /** Returns what SQLite stores as a table, view or index of this name, or null. */
@@ -104,6 +142,32 @@ public final class Schema {
         .map(SchemaObject::stored)
         .filter(stored -> wanted.contains(stored.type()))
         .toList();
+  }
+
+  /**
+   * Returns a table that has a constraint, or null.
+   *
+   * @param stored the constraint's name, with the schema as in a stored name
+   */
+  public TableModel tableWithConstraint(String stored) {
+    QualifiedName wanted = QualifiedName.ofStored(stored);
+    String name = SqlNames.lower(wanted.name());
+    return objects(Kind.TABLE).stream()
+        .filter(table -> SqlNames.same(table.schema(), wanted.schema()))
+        .filter(table -> table.constraintNames().contains(name) || beginsLike(name, table))
+        .map(SchemaObject::table)
+        .filter(table -> new ConstraintNames(table).find(name) != null)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** A generated name begins with the table's name, of which it may keep as few as 7 characters. */
+  private static boolean beginsLike(String name, SchemaObject table) {
+    String start = SqlNames.lower(table.qualifiedName().name());
+    boolean mayBeClipped = name.getBytes(StandardCharsets.UTF_8).length >= 57;
+    return mayBeClipped
+        ? name.regionMatches(0, start, 0, Math.min(7, start.length()))
+        : name.startsWith(start) && name.startsWith("_", start.length());
   }
 
   /** Returns the indexes and triggers of a table or view. */
@@ -161,8 +225,31 @@ public final class Schema {
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  public List<MaterializedView> materializedViews() {
+    return materializedViews.get();
+  }
+
+  /** Returns the materialized view of this name, or null. */
+  public MaterializedView materializedView(String name) {
+    return materializedViews().stream()
+        .filter(view -> SqlNames.same(view.name(), name))
+        .findAny()
+        .orElse(null);
+  }
+
+  private List<MaterializedView> findMaterializedViews() {
+    return objects(Kind.MATERIALIZED_QUERY, Kind.UNPOPULATED_QUERY).stream()
+        .filter(query -> object(query.owner()) != null)
+        .map(query -> new MaterializedView(object(query.owner()), query))
+        .toList();
+  }
+
   public UserTypes types() {
     return types.get();
+  }
+
+  public Collations collations() {
+    return collations.get();
   }
 
   public Routines routines() {

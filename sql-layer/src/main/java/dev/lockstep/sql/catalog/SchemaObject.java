@@ -1,10 +1,12 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.runtime.stored.ObjectNumbers;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -25,6 +27,10 @@ public interface SchemaObject {
     /** A table in which a virtual table keeps its rows. */
     SHADOW_TABLE,
     VIEW,
+    /** The query of a {@link MaterializedView}. Its owner is the table with the rows. */
+    MATERIALIZED_QUERY,
+    /** The same, while the materialized view is not populated. */
+    UNPOPULATED_QUERY,
     INDEX,
     /** The index that Lockstep keeps beside a key whose type has an equality of its own. */
     COMPANION_INDEX,
@@ -32,14 +38,22 @@ public interface SchemaObject {
     TRIGGER,
     /** A trigger that executes a function. */
     FUNCTION_TRIGGER,
-    /** A trigger of SQLite that Lockstep derives from BEFORE triggers. */
+    /**
+     * A trigger of SQLite that Lockstep derives from BEFORE triggers or an exclusion constraint.
+     */
     DERIVED_TRIGGER,
+    /** A trigger that enforces the limits of a sequence. */
+    LIMIT_TRIGGER,
     /** A sequence that is not the counter of a table. */
     SEQUENCE,
     ROUTINE,
     /** An enum or a domain. */
     TYPE,
+    /** A user's collation, or the database's default. */
+    COLLATION,
     FEED,
+    /** A schema other than {@code public}. */
+    SCHEMA,
     /** The second name of the schema {@code public}. */
     SCHEMA_NAME,
     /** Says that the table or view of the same {@link SchemaObject#name} is temporary. */
@@ -47,27 +61,64 @@ public interface SchemaObject {
     /** A table or index of SQLite or Lockstep. */
     INTERNAL;
 
+    /** Whether such an object is a view with a query of the user's. */
+    public boolean isQuery() {
+      return this == VIEW || this == MATERIALIZED_QUERY || this == UNPOPULATED_QUERY;
+    }
+
     /** Whether the stored form of such an object is only a container of the written text. */
     public boolean storesItsText() {
-      return this == ROUTINE || this == FUNCTION_TRIGGER || this == TYPE;
+      return this == ROUTINE || this == FUNCTION_TRIGGER || this == TYPE || this == COLLATION;
     }
   }
 
   ObjectId id();
 
+  /**
+   * Returns a number that no other object of the database has, and that is the same on all nodes.
+   * It outlasts renames and rebuilds. The numbers below the next multiple of {@link
+   * ObjectNumbers#STRIDE} are free for the object's parts. An internal object has 0.
+   */
+  default int oid() {
+    return row().oid();
+  }
+
+  /** Returns what the stored catalog records. The other properties already include it. */
+  CatalogRow row();
+
   Kind kind();
 
-  /** Returns the name by which the user knows the object. That of a routine is in lower case. */
+  /**
+   * Returns the {@linkplain QualifiedName#stored stored name}, which includes any schema but {@code
+   * public}. That of a routine is in lower case.
+   */
   String name();
+
+  /** Returns the object's schema, and the name by which the user knows it there. */
+  default QualifiedName qualifiedName() {
+    return kind() == Kind.FUNCTION_TRIGGER
+        ? QualifiedName.ofStored(functionTrigger().table()).sibling(name())
+        : QualifiedName.ofStored(name());
+  }
+
+  /** Returns the object's schema. That is {@code public} even if it has a second name. */
+  default String schema() {
+    return qualifiedName().schema();
+  }
 
   /** Returns a name for a routine that no other routine has. */
   String specificName();
 
-  /** Returns the table or view of an index or trigger, and null for other objects. */
+  /** Returns the object to which this one belongs, such as the table of an index, or null. */
   ObjectId owner();
 
   /** Returns the CREATE statement as the user wrote it, or null if that is not known. */
   String writtenText();
+
+  /** Whether the {@link #writtenText} is part of the object or its row, and so needs no keeping. */
+  default boolean hasOwnText() {
+    return kind().storesItsText() || row().definition() != null;
+  }
 
   /** Returns the user's CREATE statement, or else the stored one. */
   default String definition() {
@@ -103,6 +154,9 @@ public interface SchemaObject {
 
   /** Returns the first value of a sequence, or of a table's counter. */
   long start();
+
+  /** Returns the limits of a sequence. */
+  SequenceLimits limits();
 
   /**
    * Returns the lower-case names of all that the object may depend on. For a view, trigger or

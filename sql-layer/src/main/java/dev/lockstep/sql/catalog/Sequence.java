@@ -11,7 +11,23 @@ import dev.lockstep.sql.syntax.text.Words;
  * @param column that column, or null
  * @param start the value to which RESTART returns
  */
-public record Sequence(String name, String table, String column, boolean isCounter, long start) {
+public record Sequence(
+    String name,
+    String table,
+    String column,
+    boolean isCounter,
+    long start,
+    SequenceLimits limits) {
+  /** Creates a sequence that has recorded no limits. */
+  public Sequence(String name, String table, String column, boolean isCounter, long start) {
+    this(name, table, column, isCounter, start, SequenceLimits.impliedBy(start));
+  }
+
+  /** Whether the limits tell more than the start and the increment do. */
+  public boolean hasOwnLimits() {
+    return !limits.equals(SequenceLimits.impliedBy(start));
+  }
+
   public boolean isOwnedBy(String otherTable) {
     return SqlNames.same(otherTable, table);
   }

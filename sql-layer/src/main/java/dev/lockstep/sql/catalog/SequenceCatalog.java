@@ -22,7 +22,7 @@ public final class SequenceCatalog {
     List<SchemaObject> tables = new ArrayList<>();
     for (SchemaObject object : objects) {
       if (object.kind() == SchemaObject.Kind.SEQUENCE) {
-        add(new Sequence(object.name(), null, null, false, object.start()));
+        add(new Sequence(object.name(), null, null, false, object.start(), object.limits()));
       } else {
         tables.add(object);
       }
@@ -43,7 +43,9 @@ public final class SequenceCatalog {
       for (String name : owned.getValue()) {
         Sequence known = find(name);
         if (known != null && known.table() == null) {
-          add(new Sequence(known.name(), table.name(), column, false, known.start()));
+          add(
+              new Sequence(
+                  known.name(), table.name(), column, false, known.start(), known.limits()));
         } else if (known == null && column.equals(table.counterColumn())) {
           addCounter(name, table);
         }

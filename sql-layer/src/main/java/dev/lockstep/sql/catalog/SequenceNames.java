@@ -69,10 +69,16 @@ public final class SequenceNames {
       throws StatementException, SQLException {
     checkSchema(uncast(call.operand(0)));
     String name = nameIn(call.operand(0), catalog);
-    if (name == null && !uncast(call.operand(0)).isCallOf(SERIAL_SEQUENCE)) {
+    requireConstant(call);
+    return name == null ? null : require(name, catalog);
+  }
+
+  /** Throws if a call computes the name of its sequence. */
+  public static void requireConstant(Expression call) throws StatementException {
+    Expression name = uncast(call.operand(0));
+    if (name.form() != Form.STRING && !name.isCallOf(SERIAL_SEQUENCE)) {
       throw needsConstants(call);
     }
-    return name == null ? null : require(name, catalog);
   }
 
   /** Returns the counter that goes by a name, or null. A table of that name hides the counter. */
@@ -96,6 +102,9 @@ public final class SequenceNames {
       throws StatementException, SQLException {
     Expression value = uncast(argument);
     if (!value.isCallOf(SERIAL_SEQUENCE)) {
+      if (catalog.options().realSchemas()) {
+        checkSchema(value);
+      }
       return value.form() == Form.STRING ? NextValueFunction.sequence(value.name()) : null;
     }
     requireArguments(value, 2, 2);
@@ -109,7 +118,7 @@ public final class SequenceNames {
     return owned == null ? null : owned.name();
   }
 
-  /** Only {@code nextval()} ignores the schema, as it did in 0.2.0. */
+  /** Without real schemas, {@code nextval()} ignores an unknown one, as it did in 0.2.0. */
   private static void checkSchema(Expression literal) throws StatementException {
     Words name = Words.of(literal.name());
     if (name.afterName(0) == 3

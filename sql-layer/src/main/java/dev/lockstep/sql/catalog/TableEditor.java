@@ -106,6 +106,12 @@ public final class TableEditor {
         : text.replace(column.type().span(), type);
   }
 
+  /** Removes the column's {@linkplain TableModel#orderOf collation}, as a change of type does. */
+  public String withoutOrder(String column) {
+    Clause clause = table.orderOf(column);
+    return clause == null ? table.sql() : text.replace(text.withLeadingSpace(clause.span()), "");
+  }
+
   /** Replaces everything after a column's name. */
   public String withDefinition(String name, String definition) throws InvalidStatementException {
     Span column = table.column(name).span();

@@ -4,11 +4,13 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.GinDefinition;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,18 @@ public record TableIndex(
     return keys.stream().dropWhile(key -> key.isAmong(fixed)).toList();
   }
 
+  /** Whether the {@link #keysAfter} the fixed columns begin with the given columns. */
+  public boolean continuesWith(Set<String> fixed, List<String> columns) {
+    List<Key> rest = keysAfter(fixed);
+    return rest.size() >= columns.size()
+        && IntStream.range(0, columns.size()).allMatch(i -> rest.get(i).isColumn(columns.get(i)));
+  }
+
+  /** Whether the first key is the column, or an expression that reads it. */
+  public boolean beginsWith(String column) {
+    return keys.get(0).columns().contains(column);
+  }
+
   static TableIndex ofRowid(String column) {
     Key key = new Key(Set.of(SqlNames.lower(column)), false, false);
     return new TableIndex(true, List.of(key), Set.of(), null);
@@ -91,7 +105,7 @@ public record TableIndex(
     }
     IndexTerms terms = new IndexTerms(definition.sql(), index.key());
     Set<String> condition = terms.conditionColumns();
-    if (index.key().where() != null && condition.isEmpty()) {
+    if ((index.key().where() != null && condition.isEmpty()) || GinDefinition.isEmpty(definition)) {
       return null;
     }
     List<Key> keys = new ArrayList<>();

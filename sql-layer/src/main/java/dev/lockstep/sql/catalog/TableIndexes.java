@@ -1,7 +1,9 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.runtime.inverted.InvertedIndex;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.TreeMap;
  * node translates a statement alike. Reads fail with an {@link UncheckedSqlException}.
  */
 public final class TableIndexes {
-  private record Entry(List<TableIndex> indexes, boolean hasRowid) {}
+  private record Entry(List<TableIndex> indexes, List<InvertedIndex> inverted, boolean hasRowid) {}
 
   private final Catalog catalog;
   private final Map<String, Entry> byTable = new HashMap<>();
@@ -33,6 +35,12 @@ public final class TableIndexes {
     return entry == null ? List.of() : entry.indexes();
   }
 
+  /** Returns the inverted indexes that have postings. Those of a read replica have none. */
+  public List<InvertedIndex> invertedOf(String table) {
+    Entry entry = entry(table);
+    return entry == null ? List.of() : entry.inverted();
+  }
+
   /** Whether {@code _rowid_} names the table's rowid. */
   public boolean hasRowid(String table) {
     Entry entry = entry(table);
@@ -48,13 +56,25 @@ public final class TableIndexes {
       Entry entry = byTable.get(table.name());
       if (entry == null) {
         boolean hasRowid = table.column("_rowid_") == null && !table.withoutRowid();
-        entry = new Entry(read(table), hasRowid);
+        entry = new Entry(read(table), readInverted(table), hasRowid);
         byTable.put(table.name(), entry);
       }
       return entry;
     } catch (SQLException e) {
       throw new UncheckedSqlException(e);
     }
+  }
+
+  private List<InvertedIndex> readInverted(CatalogTable table) throws SQLException {
+    List<InvertedIndex> indexes = new ArrayList<>();
+    for (SchemaObject object : catalog.indexesOf(table.name())) {
+      InvertedIndex index = InvertedIndex.of(object.stored().sql());
+      if (index != null && catalog.compiles("SELECT 1 FROM " + index.postings())) {
+        indexes.add(index);
+      }
+    }
+    indexes.sort(Comparator.comparing(InvertedIndex::name));
+    return List.copyOf(indexes);
   }
 
   private List<TableIndex> read(CatalogTable table) throws SQLException {

@@ -165,6 +165,18 @@ public final class TableModel {
         .orElse(null);
   }
 
+  /** Returns the clause by which a column sorts unlike the database's other texts, or null. */
+  public Clause orderOf(String column) {
+    for (Clause clause : clauses()) {
+      if (clause.rule() instanceof Constraint.Collation collation
+          && clause.covers(column)
+          && !Collations.isOfSqlite(collation.name())) {
+        return clause;
+      }
+    }
+    return null;
+  }
+
   /** Returns the collation of each column that declares one, keyed by lower-case column name. */
   public Map<String, String> collations() {
     Map<String, String> collations = new HashMap<>();

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.catalog.TableModel.Kind;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
@@ -39,7 +40,8 @@ public final class ViolationMessages {
     String parent = ((Constraint.ForeignKey) key.rule()).parent().name();
     return byParent
         ? "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
-            .formatted(SqlNames.lower(parent), nameOf(key, table), nameOf(table))
+            .formatted(
+                SqlNames.lower(QualifiedName.localPart(parent)), nameOf(key, table), nameOf(table))
         : "insert or update on table \"%s\" violates foreign key constraint \"%s\""
             .formatted(nameOf(table), nameOf(key, table));
   }
@@ -52,7 +54,7 @@ public final class ViolationMessages {
   public static String of(String message, List<StoredDefinition> definitions) {
     Set<String> found = new HashSet<>();
     for (StoredDefinition object : definitions) {
-      if (object.type().equals("table") && object.sql().startsWith("CREATE TABLE")) {
+      if (isTable(object)) {
         TableModel table = TableModel.of(object.sql());
         if (message.startsWith(UNIQUE)) {
           found.addAll(ofUnique(message.substring(UNIQUE.length()), table, definitions));
@@ -66,6 +68,29 @@ public final class ViolationMessages {
     return found.size() == 1 ? found.iterator().next() : null;
   }
 
+  /**
+   * Puts the name of a violated check in place of its condition, if that has been translated beyond
+   * recognition. Returns any other message as it is.
+   */
+  public static String withoutTranslatedSql(String message, List<StoredDefinition> definitions) {
+    if (!message.startsWith(CHECK) || !SqlNames.lower(message).contains("lockstep_")) {
+      return message;
+    }
+    Set<String> names = new HashSet<>();
+    for (StoredDefinition object : definitions) {
+      if (isTable(object)) {
+        TableModel table = TableModel.of(object.sql());
+        checks(message.substring(CHECK.length()), table)
+            .forEach(check -> names.add(nameOf(check, table)));
+      }
+    }
+    return names.size() == 1 ? CHECK + names.iterator().next() : message;
+  }
+
+  private static boolean isTable(StoredDefinition object) {
+    return object.type().equals("table") && object.sql().startsWith("CREATE TABLE");
+  }
+
   private static List<String> ofNotNull(String subject, TableModel table) {
     return table.columns().stream()
         .filter(column -> SqlNames.same(subject, table.name() + "." + column.name()))
@@ -77,19 +102,20 @@ public final class ViolationMessages {
   }
 
   private static List<String> ofCheck(String subject, TableModel table) {
-    ConstraintNames names = new ConstraintNames(table);
-    List<Clause> checks =
-        names.constraints().stream()
-            .filter(each -> each.rule() instanceof Constraint.Check)
-            .toList();
-    List<Clause> meant =
-        checks.stream().filter(check -> isReportedAs(subject, check, table)).toList();
-    return meant.stream()
+    return checks(subject, table).stream()
         .map(
             check ->
                 "new row for relation \"%s\" violates check constraint \"%s\""
                     .formatted(nameOf(table), nameOf(check, table)))
         .toList();
+  }
+
+  private static List<Clause> checks(String subject, TableModel table) {
+    return new ConstraintNames(table)
+        .constraints().stream()
+            .filter(each -> each.rule() instanceof Constraint.Check)
+            .filter(check -> isReportedAs(subject, check, table))
+            .toList();
   }
 
   /**
@@ -165,7 +191,7 @@ public final class ViolationMessages {
       boolean isCall = index.isSymbol(key.begin() + 1, '(');
       columns.add(isCall && !isCompanion ? null : index.unquoted(key.begin() + (isCall ? 2 : 0)));
     }
-    String name = index.unquoted(3);
+    String name = QualifiedName.localPart(index.unquoted(3));
     return new Unique(
         index.is(3, SqlToken.Type.WORD) ? SqlNames.lower(name) : name,
         columns,
@@ -173,7 +199,7 @@ public final class ViolationMessages {
   }
 
   private static String nameOf(TableModel table) {
-    return SqlNames.lower(table.name());
+    return SqlNames.lower(QualifiedName.localPart(table.name()));
   }
 
   private static String nameOf(Clause constraint, TableModel table) {

@@ -1,6 +1,10 @@
 package dev.lockstep.sql.file;
 
+import dev.lockstep.sql.catalog.CatalogRow;
+import dev.lockstep.sql.catalog.CollationView;
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
+import dev.lockstep.sql.ddl.source.ExportedCatalog;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
@@ -9,6 +13,7 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,12 +31,16 @@ public final class PlainFileMode {
   private PlainFileMode() {}
 
   /** Creates a plain file without tables, which {@link #restore} gives the chosen mode. */
-  public static void createEmpty(Path file, boolean standardMode) throws SQLException {
+  public static void createEmpty(Path file, boolean standardMode, Collation collation)
+      throws SQLException {
     try (SqliteWriter writer = SqliteWriter.open(file)) {
       if (standardMode) {
         mark(writer.connection());
         DatabaseSettings.createTable(writer);
         DatabaseSettings.storeDefaultsIfNew(writer);
+      }
+      if (collation.isIcu()) {
+        writer.execute(new CollationView(CollationView.DEFAULT, collation).sql());
       }
     }
   }
@@ -43,12 +52,14 @@ public final class PlainFileMode {
    * nor change the indexed tables.
    */
   static void mark(Connection connection) throws SQLException {
+    String rows = ExportedCatalog.column(connection);
     try (Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE VIEW "
               + SqlMode.MARKER_VIEW
               + " AS SELECT 'standard' AS sql_mode"
-              + ExportedTexts.column(connection));
+              + ExportedTexts.column(connection, rows)
+              + rows);
       for (StoredDefinition index : StoredDefinition.ofTypes(connection, "index")) {
         Words words = Words.of(index.sql());
         String plain =
@@ -112,6 +123,7 @@ public final class PlainFileMode {
       writer.offerAllFunctions();
       writer.execute("BEGIN");
       Map<String, String> texts = ExportedTexts.read(writer.connection());
+      Map<ObjectId, CatalogRow> rows = ExportedCatalog.read(writer.connection());
       writer.execute("DROP VIEW " + SqlMode.MARKER_VIEW);
       Connection connection = writer.connection();
       List<String> statements =
@@ -122,6 +134,7 @@ public final class PlainFileMode {
         writer.execute(sql);
       }
       ExportedTexts.restore(texts, writer);
+      ExportedCatalog.restore(rows, writer);
       writer.execute("COMMIT");
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);

@@ -29,6 +29,9 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
   private static final Pattern STORES_STATISTICS =
       Pattern.compile("(?i)(ANALYZE|(DELETE FROM|INSERT INTO) main\\.sqlite_stat[14])\\b");
 
+  private static final Pattern FOLLOWS_DDL =
+      Pattern.compile("(DELETE FROM|UPDATE) main\\.sqlite_stat[14] ");
+
   /** Two statistics differ significantly if the larger exceeds {@code FACTOR * smaller + SLACK}. */
   private static final int FACTOR = 2;
 
@@ -39,6 +42,11 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
 
   /** With fewer keys the planner ignores an index, even for a rare value such as a job's "new". */
   private static final long KEYS_MIN = 10;
+
+  /** Whether a part of translated DDL only drops or renames statistics, if there are any yet. */
+  public static boolean followsDdl(String sql) {
+    return FOLLOWS_DDL.matcher(sql).lookingAt();
+  }
 
   /**
    * Returns the name of the next ordinary table after {@code name} in sort order, or null if there

@@ -18,8 +18,11 @@ public final class MarkedTypes {
   private static final Pattern NAME =
       Pattern.compile(
           "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD"
-              + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)(?:_TEXT|_MIXED)?(?:\\((\\d{1,3}|(?<=CHAR_TEXT\\()\\d{4,9})(?:,"
-              + " ?(\\d{1,3}))?\\))?");
+              + "|CHAR|VARCHAR|NULL|TIMESTAMPTZ)(?:_TEXT|_MIXED)?(?:\\((\\d{1,4}|(?<=CHAR_TEXT\\()\\d{4,9})(?:,"
+              + " ?(\\d{1,4}))?\\))?");
+
+  /** Replaces {@code LOCKSTEP_} in the marker of a wide decimal. */
+  public static final String WIDE_PREFIX = "LOCKSTEP_WIDE_";
 
   /** Follows the stored name of a custom type. A cast to the name alone converts its operand. */
   public static final String CUSTOM_SUFFIX = "(0)";
@@ -28,7 +31,21 @@ public final class MarkedTypes {
 
   /** Whether the node is a marker around an expression that was lowered earlier. */
   public static boolean isMarker(Expression node) {
-    return node.form() == Form.CAST && read(node.name()) != null;
+    return typeOf(node) != null;
+  }
+
+  /**
+   * Returns the type that a marker gives its first operand, or null for another node. Every cast
+   * would change a wide decimal, so its marker is {@code ifnull(value, CAST(NULL AS …))}.
+   */
+  public static @Nullable SqlType typeOf(Expression node) {
+    if (node.isCallOf("ifnull") && node.operands().size() == 2) {
+      Expression cast = node.operand(1);
+      return cast.form() == Form.CAST && cast.name().startsWith(WIDE_PREFIX)
+          ? read(cast.name())
+          : null;
+    }
+    return node.form() == Form.CAST ? read(node.name()) : null;
   }
 
   /**
@@ -36,6 +53,10 @@ public final class MarkedTypes {
    * Returns null for an ordinary type name.
    */
   public static @Nullable SqlType read(String typeName) {
+    if (typeName.startsWith(WIDE_PREFIX)) {
+      SqlType type = read("LOCKSTEP_" + typeName.substring(WIDE_PREFIX.length()));
+      return type == null ? null : type.with(Trait.SHORT, false);
+    }
     Matcher name = NAME.matcher(typeName);
     if (!name.matches()) {
       String stored = typeName.replace(CUSTOM_SUFFIX, "");
@@ -58,9 +79,10 @@ public final class MarkedTypes {
       case INTEGER -> first == Long.SIZE ? SqlType.BIGINT : SqlType.INTEGER;
       case DECIMAL ->
           first < 0
-              ? SqlType.NUMERIC
+              ? SqlType.NUMERIC.shortened()
               : SqlType.decimal(scale, SqlType.largest(first, scale))
-                  .with(Trait.MIXED_SCALE, typeName.contains("_MIXED"));
+                  .with(Trait.MIXED_SCALE, typeName.contains("_MIXED"))
+                  .shortened();
       default -> SqlType.of(kind).withScale(first);
     };
   }

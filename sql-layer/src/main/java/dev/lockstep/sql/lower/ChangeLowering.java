@@ -7,13 +7,14 @@ import dev.lockstep.sql.bind.tree.BoundSelect;
 import dev.lockstep.sql.bind.tree.Results;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
-import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.catalog.RequiredKey;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Splice;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.SkipsFunction;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -27,6 +28,7 @@ import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -69,9 +71,12 @@ final class ChangeLowering {
     } else if (change instanceof BoundChange.Merge merge) {
       new ChangeLowering(change, merge.tree().target(), queries, text).merge(merge);
     }
-    new ResultList(change.returning(), queries).write(text, true);
+    queries.invertedSearch().enterReturning();
+    ResultList returned = new ResultList(change.returning(), queries);
+    returned.widen(change.returning().relation(), false);
+    returned.write(text, true);
     for (Results.Item item : change.returning().items()) {
-      if (item.isStar()) {
+      if (item.isStar() && !item.isListed()) {
         // In RETURNING, SQLite does not know table.*.
         text.replace(item.tree().span(), "*");
       }
@@ -82,7 +87,7 @@ final class ChangeLowering {
     FromLowering from = new FromLowering(queries, text);
     from.sources(merge.from().joins());
     from.expressions(merge.from());
-    set(merge.assignments());
+    set(merge.assignments(), null);
     queries.putAll(merge.deletion(), text);
     BoundQuery row = merge.values();
     if (row != null) {
@@ -94,7 +99,9 @@ final class ChangeLowering {
     if (tree.deletion() != null) {
       String after =
           " JOIN " + text.current(tree.source().span()) + where(tree.deletion().condition());
-      text.replace(tree.span(), deleteJoined(tree.target(), merge.hasRowid(), "", after));
+      text.replace(
+          tree.span(),
+          deleteJoined(tree.target(), merge.hasRowid(), UnaryOperator.identity(), "", after));
     }
   }
 
@@ -109,31 +116,48 @@ final class ChangeLowering {
     text.replace(
         tree.target().span().through(tree.where() == null ? sources : tree.where().span()),
         deleteJoined(
-            tree.target(), change.hasRowid(), text.current(sources) + ", ", where(tree.where())));
+            tree.target(),
+            change.hasRowid(),
+            rowid -> JoinedValues.holding(change, rowid),
+            text.current(sources) + ", ",
+            where(tree.where())));
   }
 
   /**
    * Returns a DELETE that finds its rows by a join, so that SQLite can choose the order of tables.
    *
+   * @param selected gives what the join selects for the SQL of the rowid
    * @param before the part of the FROM clause before the target
    * @param after the rest of the query
    */
   private String deleteJoined(
-      StatementTree.Target target, boolean hasRowid, String before, String after) {
+      StatementTree.Target target,
+      boolean hasRowid,
+      UnaryOperator<String> selected,
+      String before,
+      String after) {
     String alias = Words.name(target.alias());
     // A trigger's DELETE takes no alias.
     String name =
         text.current(target.name().span())
             + (target.alias().equals(target.table()) ? "" : " AS " + alias);
     return hasRowid
-        ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s._rowid_ AS %s FROM %s)"
-            .formatted(name, alias, AddedQueries.DELETED, before + name + after)
+        ? "DELETE FROM %s WHERE _rowid_ IN (SELECT %s AS %s FROM %s)"
+            .formatted(
+                name,
+                selected.apply(alias + "._rowid_"),
+                AddedQueries.DELETED,
+                before + name + after)
         : "DELETE FROM %s WHERE EXISTS (SELECT 1 AS %s FROM %s(VALUES (1))%s)"
             .formatted(name, AddedQueries.DELETED, before, after);
   }
 
   private void insert(BoundChange.Insert insert) throws StatementException {
     StatementTree.Insert tree = insert.tree();
+    Span name = tree.target().name().span();
+    insert.upserts().stream()
+        .flatMap(upsert -> upsert.exclusions().stream())
+        .forEach(each -> text.replace(name, SkipsFunction.mark(each) + text.current(name)));
     BoundQuery rows = insert.rows();
     List<Integer> given = givenColumns(insert);
     List<String> names = given.stream().map(i -> insert.targets().get(i).name()).toList();
@@ -149,7 +173,7 @@ final class ChangeLowering {
       text.replace(
           rows.tree().span(), rows(insert, rows, given) + (mayBeCopiedRaw ? " LIMIT -1" : ""));
     }
-    ReferringKey key = insert.key();
+    RequiredKey key = insert.key();
     if (key != null && (rows == null || names.stream().noneMatch(key::isNamed))) {
       addOmitted(key, tree, rows == null ? List.of() : names);
     } else if (listsOtherColumns) {
@@ -203,7 +227,7 @@ final class ChangeLowering {
   }
 
   /** Adds the key to an INSERT that omits it, with a value that fails at the first row. */
-  private void addOmitted(ReferringKey key, StatementTree.Insert insert, List<String> listed) {
+  private void addOmitted(RequiredKey key, StatementTree.Insert insert, List<String> listed) {
     Span head = insert.target().span();
     String names =
         Stream.concat(listed.stream(), Stream.of(key.column()))
@@ -221,14 +245,18 @@ final class ChangeLowering {
   private void upsert(BoundChange.Upsert upsert, StatementTree.Upsert tree)
       throws StatementException {
     ObjectName constraint = tree.constraint();
-    if (constraint != null) {
-      text.replace(
-          constraint.span(),
+    if (constraint != null && !upsert.exclusions().isEmpty()) {
+      text.replace(tree.span(), "");
+    } else if (constraint != null) {
+      List<String> keys =
           upsert.constraint().stream()
               .map(column -> Operand.of(Words.name(column.name()), column))
               .map(
                   key -> (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql())
-              .collect(Collectors.joining(", ", "(", ")")));
+              .toList();
+      List<String> terms =
+          ConflictTarget.withEqualNulls(keys, null, context.site().catalog(), table.name());
+      text.replace(constraint.span(), "(" + String.join(", ", terms) + ")");
     }
     // SQLite finds the index only if the expressions are those that CREATE INDEX has stored.
     Site site = context.site();
@@ -236,13 +264,18 @@ final class ChangeLowering {
     for (Bound node : upsert.index()) {
       Operand key = expressions.checked(node);
       text.replace(
-          node.place(), (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key).sql());
+          node.place(),
+          (EqualityKeys.isIndexedByKey(key) ? EqualityKeys.orValue(key) : key.exact()).sql());
     }
     context.moveTo(site);
     if (upsert.index().stream().anyMatch(node -> node.bare().form() != Form.COLUMN)) {
       new ConflictTarget(upsert.index(), tree.key()).respell(site.catalog(), table.name(), text);
     }
-    set(upsert.assignments());
+    if (!upsert.index().isEmpty()) {
+      new ConflictTarget(upsert.index(), tree.key())
+          .respellForEqualNulls(site.catalog(), table.name(), text);
+    }
+    set(upsert.assignments(), null);
     queries.putAll(upsert.clauses(), text);
   }
 
@@ -251,42 +284,63 @@ final class ChangeLowering {
     FromLowering from = new FromLowering(queries, text);
     from.sources(change.from().joins());
     from.expressions(change.from());
-    set(change.assignments());
+    set(change.assignments(), change.key());
+    holdJoinedValues(change);
     // With a LIMIT, SQLite would also compute values for the rows that it then leaves out.
     if (change.setReadsTable() && change.from().joins().isEmpty() && !change.tree().limited()) {
       Span last = change.assignments().get(change.assignments().size() - 1).value().place();
       text.replace(last, text.current(last) + " " + TwoPhaseUpdate.FROM);
     }
     queries.putAll(change.clauses(), text);
+    queries.invertedSearch().apply(change, text);
+    new ExistsFirst(context, expressions).apply(change, text);
     queries.limit(change.tree().limit(), change.limits(), text);
     if (change.tree() instanceof StatementTree.Delete && !change.tree().from().isEmpty()) {
       deleteUsing(change);
     }
   }
 
-  private void set(List<BoundChange.Assignment> assignments) throws StatementException {
+  private void holdJoinedValues(BoundChange.Searched change) {
+    for (BoundChange.Assignment assignment : change.assignments()) {
+      if (assignment.targets().size() == 1) {
+        Bound value = assignment.value();
+        String column = columnBefore(value);
+        String sql = text.current(value.place()).substring(column.length());
+        text.replace(value.place(), column + JoinedValues.holding(change, sql));
+        return;
+      }
+    }
+  }
+
+  /** The new array of {@code SET a[i] = x} has the place of the whole assignment. */
+  private static String columnBefore(Bound value) {
+    return value.form() == Form.OPERATOR && value.name().equals("[]=")
+        ? value.operand(0).place().in(value.source()) + " = "
+        : "";
+  }
+
+  private void set(List<BoundChange.Assignment> assignments, @Nullable RequiredKey key)
+      throws StatementException {
     context.setComputesResults(true);
     for (BoundChange.Assignment assignment : assignments) {
       String increment = decimalIncrement(assignment);
       Bound value = assignment.value();
-      // The new array of SET a[i] = x has the place of the whole assignment.
-      String column =
-          value.form() == Form.OPERATOR && value.name().equals("[]=")
-              ? value.operand(0).place().in(value.source()) + " = "
-              : "";
-      text.replace(value.place(), column + (increment == null ? assigned(assignment) : increment));
+      String column = columnBefore(value);
+      text.replace(
+          value.place(), column + (increment == null ? assigned(assignment, key) : increment));
     }
     context.setComputesResults(false);
   }
 
-  private String assigned(BoundChange.Assignment assignment) throws StatementException {
+  private String assigned(BoundChange.Assignment assignment, @Nullable RequiredKey key)
+      throws StatementException {
     Row row =
         assignment.targets().size() == 1
             ? new Row(
                 new ArrayList<>(List.of(expressions.lower(assignment.value()))),
                 values -> values.get(0).sql())
             : expressions.row(assignment.value());
-    assign(assignment.targets(), row.values(), null);
+    assign(assignment.targets(), row.values(), key);
     return row.sql();
   }
 
@@ -328,7 +382,7 @@ final class ChangeLowering {
 
   /** Converts a row's values to the types of their columns. The key must not get NULL. */
   private void assign(
-      List<BoundChange.Target> targets, List<Operand> values, @Nullable ReferringKey key)
+      List<BoundChange.Target> targets, List<Operand> values, @Nullable RequiredKey key)
       throws StatementException {
     for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
       BoundChange.Target target = targets.get(i);
@@ -338,6 +392,7 @@ final class ChangeLowering {
               : context
                   .conversions()
                   .assign(values.get(i), target.type(), target.label(), checksReject);
+      context.singleReals().noteAssignment(values.get(i), table, target.name());
       if (key != null && key.isNamed(target.name())) {
         value = value.with(key.required(value.sql()), value.type());
       }

@@ -4,6 +4,7 @@ import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.BoundQuery;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.lower.value.Comparisons;
+import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -16,12 +17,14 @@ import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a UNION, INTERSECT or EXCEPT, which SQLite can sort and merge only by their values.
  * To use keys instead, the rows are wrapped in a SELECT.
  */
-record CompoundRows(BoundQuery query) {
+record CompoundRows(BoundQuery query, Context context) {
   /** Converts the results of all SELECTs to their common types. */
   void unify(List<SelectLowering> selects, Comparisons comparisons) throws StatementException {
     int width = query.result().columns().size();
@@ -48,20 +51,36 @@ record CompoundRows(BoundQuery query) {
     }
   }
 
-  boolean isWrapped() {
+  boolean isWrapped() throws StatementException {
     List<Relation.Column> columns = query.result().columns();
     return query.isCompound()
-        && columns.stream().anyMatch(column -> column.is(SqlType.Kind.CUSTOM))
+        && (columns.stream().anyMatch(column -> column.is(SqlType.Kind.CUSTOM)) || sortsByKey())
         && (!query.orderBy().isEmpty() || isUnionWithKeys())
         && query.result().complete()
-        && columns.stream().map(column -> SqlNames.lower(column.name())).distinct().count()
-            == columns.size()
+        && (hasDistinctNames() || sortsByKey())
         && query.orderBy().stream().allMatch(key -> key.result() >= 0)
         && !isRecursive();
   }
 
+  private boolean hasDistinctNames() {
+    List<Relation.Column> columns = query.result().columns();
+    return columns.stream().map(column -> SqlNames.lower(column.name())).distinct().count()
+        == columns.size();
+  }
+
+  private boolean sortsByKey() throws StatementException {
+    for (BoundQuery.SortKey key : query.orderBy()) {
+      Operand value = key.result() < 0 ? null : values().get(key.result());
+      if (value != null
+          && (context.sortKey(value) != null || context.longDecimals().ofStored(value).isLong())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether SQLite's comparison of the values decides which rows are equal. */
-  boolean mergesByValue() {
+  boolean mergesByValue() throws StatementException {
     return query.tree().connectors().stream()
             .anyMatch(each -> each != Connector.UNION_ALL && each != Connector.NEXT_ROW)
         && !(isWrapped() && isUnionWithKeys());
@@ -73,15 +92,29 @@ record CompoundRows(BoundQuery query) {
         && !(query.orderBy().isEmpty() && query.limits().isEmpty());
   }
 
-  void wrap(EditedText text) {
+  void wrap(EditedText text) throws StatementException {
     List<Select> selects = query.tree().selects();
     Span rows = selects.get(0).span().through(selects.get(selects.size() - 1).span());
     text.replace(
         rows,
-        "SELECT * FROM ("
-            + text.current(rows)
-            + ")"
+        (isWrapped() && !hasDistinctNames()
+                ? renamed(text.current(rows))
+                : "SELECT * FROM (" + text.current(rows) + ")")
             + (isWrapped() && isUnionWithKeys() ? SelectLowering.groupByAll(values()) : ""));
+  }
+
+  /** An empty first SELECT gives the columns distinct names. */
+  private String renamed(String rows) {
+    StringJoiner labelled = new StringJoiner(", ");
+    StringJoiner named = new StringJoiner(", ");
+    List<Operand> values = values();
+    for (int i = 0; i < values.size(); i++) {
+      labelled.add(
+          values.get(i).sql() + " AS " + Words.name(query.result().columns().get(i).name()));
+      named.add("NULL AS " + values.get(i).sql());
+    }
+    return "SELECT %s FROM (SELECT %s WHERE 0 UNION ALL SELECT * FROM (%s))"
+        .formatted(labelled, named, rows);
   }
 
   private boolean isUnionWithKeys() {
@@ -89,9 +122,16 @@ record CompoundRows(BoundQuery query) {
         && values().stream().anyMatch(value -> EqualityKeys.of(value) != null);
   }
 
-  private List<Operand> values() {
-    return query.result().columns().stream()
-        .map(column -> Operand.of(Words.name(column.name()), column))
+  /** Returns the columns as the wrapping SELECT names them. */
+  List<Operand> values() {
+    List<Relation.Column> columns = query.result().columns();
+    boolean keepsNames = hasDistinctNames();
+    return IntStream.range(0, columns.size())
+        .mapToObj(
+            i ->
+                Operand.of(
+                    keepsNames ? Words.name(columns.get(i).name()) : "lockstep_column_" + i,
+                    columns.get(i)))
         .toList();
   }
 

@@ -6,6 +6,8 @@ import dev.lockstep.sql.bind.tree.BoundJoin;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -158,6 +160,21 @@ record Conditions(List<Bound> all) {
   /** Whether an expression may be evaluated once more, and adds no query if it is copied. */
   static boolean isRepeatable(Bound node) {
     return !node.contains(part -> part.isSubquery() || part.meaning().isVolatile());
+  }
+
+  /** Whether an expression is {@linkplain #isRepeatable repeatable}, and reads no other source. */
+  static boolean readsOnly(Source source, Bound node) {
+    return isRepeatable(node)
+        && referencesIn(node).stream().allMatch(name -> name.source() == source);
+  }
+
+  /** Whether a column sorts by its stored values, and its equal values are stored alike. */
+  static boolean comparesAsStored(Bound column, Context context) throws StatementException {
+    return !column.type().isWide()
+        && !column.type().ignoresCase()
+        && !column.is(Kind.DYNAMIC)
+        && !column.is(Kind.CUSTOM)
+        && context.sortKey(Operand.of(column.name(), column.type())) == null;
   }
 
   /** Returns the ordinary table that a join reads under its own column names, or null. */

@@ -7,19 +7,24 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
 import dev.lockstep.sql.lower.value.StoredColumn;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.Interval;
+import dev.lockstep.sql.runtime.value.IntervalText;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for a comparison of a column's day, month or year, as in {@code CAST(created AS date) =
- * ?}. It puts a range of the column itself in front. An index can serve that range, and the rows
- * outside it need no conversion to local time.
+ * ?}, or of a column plus an interval. It puts a range of the column itself in front. An index can
+ * serve that range, and the rows outside it need no conversion to local time.
  *
  * <p>The range is wide enough for all time zones, and the comparison decides within it. It is left
  * out if an index begins with the period itself, because SQLite might prefer the wider range.
@@ -30,14 +35,25 @@ record DateRange(Context context, ExpressionLowering expressions) {
 
   private static final int YEAR_DAYS = 366;
 
+  /** SQLite's date() takes this many days as a modifier. */
+  private static final int SHIFT_DAYS_MAX = 1000 * YEAR_DAYS;
+
+  /** The literal of an interval is a string, perhaps with a cast and parentheses. */
+  private static final int LITERAL_NODES_MAX = 4;
+
   /** The longest duration of each unit of {@code date_trunc}. */
   private static final Map<String, Integer> DAYS =
       Map.of("day", 1, "week", 7, "month", 31, "quarter", 92, "year", YEAR_DAYS);
 
   private static final Set<String> OPERATORS = Set.of("=", "<", "<=", ">", ">=", "BETWEEN");
 
-  /** A period around the value of a column. Its value is its start, or the number of its year. */
-  private record Period(Bound column, int days) {}
+  /**
+   * A value near that of a column, such as the start of its month. A year is given by its number.
+   *
+   * @param daysMin the least number of days from the value to the column
+   * @param daysMax the greatest
+   */
+  private record Period(Bound column, long daysMin, long daysMax) {}
 
   /**
    * Returns a comparison with the range that it implies, or unchanged.
@@ -68,10 +84,12 @@ record DateRange(Context context, ExpressionLowering expressions) {
     List<String> conditions = new ArrayList<>();
     // Where date() gives NULL, as after the year 9999, the bound excludes no row.
     if (!node.name().startsWith(isMirrored ? ">" : "<")) {
-      conditions.add("%s >= ifnull(%s, '')".formatted(column, day(limits.get(0), -MARGIN_DAYS)));
+      conditions.add(
+          "%s >= ifnull(%s, '')"
+              .formatted(column, day(limits.get(0), period.daysMin() - MARGIN_DAYS)));
     }
     if (!node.name().startsWith(isMirrored ? "<" : ">")) {
-      String end = day(limits.get(limits.size() - 1), 1 + period.days() + MARGIN_DAYS);
+      String end = day(limits.get(limits.size() - 1), 1 + period.daysMax() + MARGIN_DAYS);
       conditions.add("%s < ifnull(%s, '~')".formatted(column, end));
     }
     conditions.add("(" + comparison.sql() + ")");
@@ -88,14 +106,17 @@ record DateRange(Context context, ExpressionLowering expressions) {
   }
 
   /** Returns the SQL for the date that lies some days after a limit. */
-  private static String day(Operand limit, int days) {
+  private static String day(Operand limit, long days) {
     String start =
         limit.type().hasDate() ? limit.sql() : "CAST(" + limit.sql() + " AS INTEGER) || '-01-01'";
     return "date(%s, '%s days')".formatted(start, days);
   }
 
-  private static @Nullable Period periodOf(Bound value) {
+  private @Nullable Period periodOf(Bound value) throws StatementException {
     Bound node = value.ungrouped();
+    if (node.form() == Form.ARITHMETIC && node.is(Kind.TIMESTAMP)) {
+      return shifted(node);
+    }
     List<Bound> operands = node.operands();
     Integer days = null;
     if (operands.size() == 1 && node.is(Kind.DATE) && operands.get(0).is(Kind.TIMESTAMP)) {
@@ -111,8 +132,39 @@ record DateRange(Context context, ExpressionLowering expressions) {
     }
     Bound column = withoutNamedZone(operands.get(operands.size() - 1).ungrouped());
     return column.type().hasDate() && StoredColumn.of(column) != null
-        ? new Period(column, days)
+        ? new Period(column, 0, days)
         : null;
+  }
+
+  /** Returns null unless the node is a column plus or minus the literal of an interval. */
+  private @Nullable Period shifted(Bound node) throws StatementException {
+    Bound column = node.operand(0).ungrouped();
+    Bound added = node.operand(1);
+    if (!column.type().hasDate()
+        || StoredColumn.of(column) == null
+        || !added.type().isInterval()
+        || added.size() > LITERAL_NODES_MAX
+        || !Operand.isRepeatable(added)) {
+      return null;
+    }
+    String literal = expressions.lower(added).constant();
+    if (literal == null || !literal.startsWith("'")) {
+      return null;
+    }
+    Interval interval;
+    try {
+      interval = IntervalText.parse(literal.substring(1, literal.length() - 1));
+    } catch (InvalidValueException e) {
+      throw TypeErrors.invalid(e);
+    }
+    long sign = node.name().equals("+") ? -1 : 1;
+    long days = sign * (interval.days() + TimeUnit.MICROSECONDS.toDays(interval.micros()));
+    long months = sign * interval.months();
+    // The division drops up to a day, and the end of a short month up to three more.
+    int slack = months == 0 ? 1 : 4;
+    long least = days + Math.min(28 * months, 31 * months) - slack;
+    long greatest = days + Math.max(28 * months, 31 * months) + slack;
+    return Math.max(-least, greatest) > SHIFT_DAYS_MAX ? null : new Period(column, least, greatest);
   }
 
   /** A zone that is given by a number may be days away from UTC. */

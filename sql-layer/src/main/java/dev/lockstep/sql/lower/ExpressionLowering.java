@@ -10,13 +10,13 @@ import dev.lockstep.sql.bind.tree.Subquery;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.lower.analytical.AnalyticalForms;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
-import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.Clocks;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.DecimalOrder;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.JsonValues;
-import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
+import dev.lockstep.sql.lower.value.SingleReals;
 import dev.lockstep.sql.lower.value.Splice;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -65,13 +65,13 @@ final class ExpressionLowering {
 
   /** Returns the SQL for the node's place. Each call counts as another use of its parameters. */
   Operand lower(Bound node) throws StatementException {
-    Operand result = byMeaning(node.unchecked());
+    Operand result = context.longDecimals().complete(byMeaning(node.unchecked()));
     if (!wholeValues.isEmpty() && result.column() == null) {
       Operand checked = context.conversions().withoutOverflow(result);
-      result =
-          wholeValues.contains(checked.sql())
-              ? checked.with(checked.sql(), checked.type())
-              : result;
+      if (wholeValues.contains(checked.sql())) {
+        Operand whole = checked.with(checked.exact().sql(), checked.type());
+        result = checked.isLong() ? context.longDecimals().ofStored(whole) : whole;
+      }
     }
     copiedCharacters += result.sql().length();
     if (copiedCharacters > COPIED_CHARACTERS_MAX) {
@@ -91,14 +91,14 @@ final class ExpressionLowering {
       return call(node, overload);
     } else if (meaning instanceof Reference reference) {
       Operand column = Operand.of("", reference.column()).at(node, column(node, reference));
-      return queries.digits().isColumn(reference) ? LongDecimals.ofColumn(column) : column;
+      return context.longDecimals().ofStored(column);
     } else if (meaning instanceof WholeRow row) {
-      queries.digits().useDirectly(row.relation());
+
       return new Operand(node, JsonValues.ofRow(context, row), node.type());
     } else if (meaning instanceof Subquery subquery) {
       return subquery(node, subquery);
     } else if (meaning instanceof Meaning.Lowered) {
-      return spliced(node, all(node.operands()), all(node.clauses()));
+      return context.longDecimals().ofStored(new Operand(node, lowered(node), node.type()));
     }
     return switch (node.form()) {
       case PARAMETER -> new Operand(node, context.parameters().add(node), node.type());
@@ -166,29 +166,33 @@ final class ExpressionLowering {
 
   /** Returns the SQL of both sides, as a comparison of two single values has it. */
   List<String> sidesOf(Bound comparison) throws StatementException {
-    return context
-        .comparisons()
-        .compare(comparison.name(), allChecked(comparison.operands()))
-        .stream()
-        .map(Operand::sql)
+    return sidesOf(comparison, comparison.name());
+  }
+
+  /** Like {@link #sidesOf(Bound)}, as if the comparison had another operator. */
+  List<String> sidesOf(Bound comparison, String operator) throws StatementException {
+    return context.comparisons().compare(operator, allChecked(comparison.operands())).stream()
+        .map(side -> SingleReals.afterOperator(operator, side))
         .toList();
   }
 
   private Operand subquery(Bound node, Subquery subquery) throws StatementException {
-    boolean mayBeLong = mayBeLong(subquery);
-    String sql = around(node, queries.subquery(subquery, mayBeLong));
-    Operand value = new Operand(node, sql, node.type());
-    if (!mayBeLong || !queries.digits().areIn(subquery.query())) {
-      return value;
+    String lookup = queries.temporaryIndex().lookupFor(node);
+    if (lookup != null) {
+      return new Operand(node, lookup, node.type());
     }
-    return Calculation.of(value).write(node, false);
+    return context
+        .longDecimals()
+        .ofStored(new Operand(node, around(node, queries.subquery(subquery)), node.type()));
   }
 
-  private boolean mayBeLong(Subquery subquery) {
-    Relation result = subquery.query().result();
-    return subquery.role() == Subquery.Role.ROW
-        && result.columns().size() == 1
-        && queries.digits().mayHold(result.type(0));
+  /** Returns the SQL of a part of a stored definition, whose values have their final forms. */
+  private String lowered(Bound node) throws StatementException {
+    return Splice.of(node, exact(all(node.operands())), exact(all(node.clauses())));
+  }
+
+  private static List<Operand> exact(List<Operand> values) {
+    return values.stream().map(Operand::exact).toList();
   }
 
   private static Operand spliced(Bound node, List<Operand> operands, List<Operand> clauses) {
@@ -210,7 +214,9 @@ final class ExpressionLowering {
   /** SQLite takes an unknown "name" for a string, but refuses an unknown `name`. */
   private String column(Bound node, Reference reference) {
     String table = reference.source().alias();
-    if (reference.source().role() == Source.Role.RETURNED_ALIAS && !reference.isOuter()) {
+    if (node.isReturnedFromJoin()) {
+      return JoinedValues.held(node);
+    } else if (reference.source().role() == Source.Role.RETURNED_ALIAS && !reference.isOuter()) {
       return Words.name(node.name());
     } else if (table != null
         && (hasSchemaOfViews(node)
@@ -250,7 +256,7 @@ final class ExpressionLowering {
 
   private Operand sortKey(Bound node) throws StatementException {
     Operand value = checked(node.operand(0));
-    String key = context.sortKey(value);
+    String key = value.isLong() ? null : context.sortKey(value);
     return sortKey(
         node,
         key == null ? value : value.with(key, SqlType.DYNAMIC),
@@ -262,14 +268,14 @@ final class ExpressionLowering {
    * because NULLS LAST on any key but the first keeps SQLite from sorting by an index.
    */
   Operand sortKey(Bound node, Operand value, boolean notNull) {
-    List<String> keys =
-        context.hasAnalyticalForm() ? List.of() : context.longDecimals().sortKeys(value);
-    if (!keys.isEmpty()) {
-      String sql =
+    if (value.isLong()) {
+      List<String> keys = context.decimalOrder().sortKeys(value);
+      return new Operand(
+          node,
           keys.stream()
               .map(key -> sortKey(node, value.with(key, value.type()), notNull).sql())
-              .collect(Collectors.joining(", "));
-      return new Operand(node, sql, node.type());
+              .collect(Collectors.joining(", ")),
+          node.type());
     }
     Detail.Order order = (Detail.Order) Objects.requireNonNull(node.detail());
     Operand key = spliced(node, List.of(value), List.of());
@@ -282,11 +288,24 @@ final class ExpressionLowering {
   }
 
   private Operand window(Bound node) throws StatementException {
-    List<Operand> keys =
-        allChecked(node.operands()).stream()
-            .map(key -> key.is(Form.SORT_KEY) ? key : EqualityKeys.orValue(key))
-            .toList();
+    List<Operand> keys = new ArrayList<>();
+    for (Bound key : node.operands()) {
+      if (key.form() != Form.SORT_KEY) {
+        keys.add(EqualityKeys.orValue(checked(key)));
+      } else if (mayMeasureRange(key)) {
+        Operand value = checked(key.operand(0));
+        keys.add(sortKey(key, value.with(value.sql(), value.type()), false));
+      } else {
+        keys.add(checked(key));
+      }
+    }
     return spliced(node, keys, allChecked(node.clauses()));
+  }
+
+  /** A frame of RANGE, also in another window, may need a whole decimal as one number. */
+  private static boolean mayMeasureRange(Bound sortKey) {
+    SqlType type = sortKey.operand(0).type();
+    return type.isWide() && type.scale() == 0 && SqlNames.lower(sortKey.source()).contains("range");
   }
 
   /** Converts the sides of a comparison column by column. */
@@ -304,12 +323,16 @@ final class ExpressionLowering {
       rows.add(row);
     }
     int width = rows.stream().mapToInt(row -> row.values().size()).min().orElse(0);
+    boolean takesRows =
+        !context.hasAnalyticalForm()
+            && !node.name().endsWith("IN")
+            && node.operands().stream().noneMatch(side -> side.form() == Form.QUANTIFIED);
     for (int i = 0; i < width; i++) {
       List<Operand> column = new ArrayList<>();
       for (Row row : rows) {
         column.add(row.values().get(i));
       }
-      List<Operand> converted = context.comparisons().compare(node.name(), column);
+      List<Operand> converted = context.comparisons().compare(node.name(), column, takesRows);
       if (context.isCheck()) {
         converted = Clocks.comparedInCheck(node, converted);
       }
@@ -331,15 +354,23 @@ final class ExpressionLowering {
       }
     }
     Operand result = spliced(node, sides, List.of());
+    if (width > 0) {
+      List<Operand> firsts = rows.stream().map(row -> row.values().get(0)).toList();
+      result = context.decimalOrder().withBoundOnHeads(result, firsts);
+      result =
+          width == 1
+              ? context.singleReals().searchable(result, firsts)
+              : context.singleReals().withBound(result, firsts);
+    }
     if (isRowNotInWithoutNulls(node) && context.applies(RewriteRule.ROW_NOT_IN)) {
       return result.with(
           "CASE WHEN NOT (%s) THEN 0 ELSE 1 END".formatted(result.sql()), node.type());
     }
     Operand condition = new IndexedExpression(context, this).asCondition(result);
-    return width == 1
+    return width == 1 && !DecimalOrder.isList(rows.get(0).values().get(0))
         ? new DateRange(context, this)
             .around(condition, rows.stream().map(row -> row.values().get(0)).toList())
-        : condition;
+        : new KeysetBound(context, this).aroundRows(condition);
   }
 
   /**
@@ -361,9 +392,7 @@ final class ExpressionLowering {
   /** Lowers a row value such as {@code (a, b)}, a subquery or a single value. */
   Row row(Bound node) throws StatementException {
     Bound inner = node.ungrouped();
-    if (inner.form() == Form.SUBQUERY
-        && inner.meaning() instanceof Subquery subquery
-        && !mayBeLong(subquery)) {
+    if (inner.form() == Form.SUBQUERY && inner.meaning() instanceof Subquery subquery) {
       Row row = Row.ofQuery(subquery.query(), queries.subquery(subquery), queries);
       return new Row(row.values(), values -> Splice.inGroups(node, around(inner, row.sql())));
     } else if (inner.form() == Form.ROW) {
@@ -371,6 +400,7 @@ final class ExpressionLowering {
           new ArrayList<>(allChecked(inner.operands())),
           values -> Splice.inGroups(node, Splice.of(inner, values, List.of())));
     }
-    return new Row(new ArrayList<>(List.of(checked(node))), values -> values.get(0).sql());
+    return new Row(
+        new ArrayList<>(List.of(checked(node))), values -> DecimalOrder.alone(values.get(0)));
   }
 }

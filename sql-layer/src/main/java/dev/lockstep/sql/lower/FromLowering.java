@@ -13,6 +13,8 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Join;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,9 +26,9 @@ record FromLowering(QueryLowering queries, EditedText text) {
       BoundJoin.Origin origin = join.origin();
       if (origin instanceof BoundJoin.Derived derived) {
         text.replace(derived.query().tree().span(), queries.source(derived.query()));
-        queries.digits().read(join.source(), derived.query());
+
       } else if (origin instanceof BoundJoin.Common common && common.query() != null) {
-        queries.digits().read(join.source(), common.query());
+
         if (common.otherName() != null) {
           Span name = ((QueryTree.Named) join.tree().source()).span();
           String alias = join.tree().alias() == null ? " AS " + text.original(name) : "";
@@ -40,15 +42,41 @@ record FromLowering(QueryLowering queries, EditedText text) {
         unpivot(unpivot);
       } else if (origin instanceof BoundJoin.Nested nested) {
         sources(nested.joins());
-        queries.digits().useDirectly(join.source().relation());
+
       } else if (origin instanceof BoundJoin.Table table && table.isHidden()) {
         Span name = ((QueryTree.Named) join.tree().source()).span();
         text.replace(name, "main." + text.original(name));
+      }
+      if (!join.tree().columns().isEmpty() && !(origin instanceof BoundJoin.Inlined)) {
+        completeColumnList(join);
       }
       for (BoundJoin.Match match : join.merged()) {
         check(match);
       }
     }
+  }
+
+  /** Adds the names that the list after an alias leaves out, since Calcite needs them all. */
+  private void completeColumnList(BoundJoin join) {
+    List<String> unlisted =
+        join.source().relation().columns().stream()
+            .skip(join.tree().columns().size())
+            .map(Relation.Column::name)
+            .toList();
+    if (!unlisted.isEmpty()) {
+      text.replace(endOfColumnList(join.tree()), ", " + names(unlisted) + ")");
+    }
+  }
+
+  /** Returns the last parenthesis before the condition of an entry. */
+  private Span endOfColumnList(Join join) {
+    int start = join.span().start();
+    int end = join.on() == null ? join.span().end() : join.on().span().start();
+    String entry = text.original(new Span(start, end));
+    List<SqlToken> closing =
+        SqlTokens.of(entry).stream().filter(token -> token.isSymbol(entry, ')')).toList();
+    SqlToken last = closing.get(closing.size() - (join.using().isEmpty() ? 1 : 2));
+    return new Span(start + last.start(), start + last.end());
   }
 
   /** Lowers the ON conditions and the arguments of functions. */
@@ -78,7 +106,7 @@ record FromLowering(QueryLowering queries, EditedText text) {
     return "%s(%s) AS %s"
         .formatted(
             function.isLateral() ? "LATERAL " : "",
-            queries.plainSource(function.query()),
+            queries.source(function.query()),
             Words.name(function.alias()));
   }
 
@@ -125,7 +153,7 @@ record FromLowering(QueryLowering queries, EditedText text) {
   /** USING and NATURAL have no condition in which their columns could be converted. */
   private void check(BoundJoin.Match match) throws StatementException {
     String name = match.left().name();
-    queries.digits().useDirectly(name);
+
     Operand left = Operand.of(name, match.left());
     Operand right = Operand.of(name, match.right());
     if (EqualityKeys.isIndexedByKey(left) && left.type().matches(right.type())) {

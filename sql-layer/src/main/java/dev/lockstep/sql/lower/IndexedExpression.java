@@ -7,6 +7,7 @@ import dev.lockstep.sql.catalog.IndexTerms;
 import dev.lockstep.sql.catalog.TableIndex;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.StoredColumn;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -35,7 +36,13 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
   /** Returns the value as the key of an index, or unchanged if it is none. */
   Operand asKey(Operand value) throws StatementException {
     Bound node = value.node();
-    List<TableIndex> indexes = node == null || node.is(Form.COLUMN) ? List.of() : indexesFor(node);
+    if (node != null && context.site().destination() == Site.Destination.VIEW) {
+      return withoutTextCast(value, node);
+    }
+    List<TableIndex> indexes =
+        node == null || node.is(Form.COLUMN) || LongDecimals.readsWideColumn(node)
+            ? List.of()
+            : indexesFor(node);
     IndexTerms own = indexes.isEmpty() ? null : IndexTerms.of(List.of(value.sql()), null);
     if (node == null || own == null || keyAmong(indexes, own, cast -> false, node) != null) {
       return value;
@@ -47,6 +54,18 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
       return isArithmetic(value) ? asStoredArithmetic(value, indexes) : value;
     }
     return context.applies(RewriteRule.INDEXED_EXPRESSION) ? value.with(key, value.type()) : value;
+  }
+
+  /**
+   * Returns a column without the neutral cast that pg_dump writes in each comparison of a VARCHAR.
+   * A view outlives indexes, so this does not depend on them.
+   */
+  private static Operand withoutTextCast(Operand value, Bound node) {
+    boolean mayBeCast =
+        !node.is(Form.COLUMN) && node.type().is(Kind.TEXT) && node.size() <= NODES_MAX;
+    IndexTerms own = mayBeCast ? IndexTerms.of(List.of(value.sql()), null) : null;
+    String column = own == null ? null : own.column(new NeutralCasts(List.of(node)));
+    return column == null ? value : value.with(column, value.type());
   }
 
   /** Whether an index of all rows begins with an expression, which is lowered to {@code sql}. */
@@ -109,7 +128,7 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     }
     // Its digits are bounded as those of a column are, so it is compared like one.
     String label = value.bound().written().span().in(value.bound().source());
-    return new Operand(value.node(), stored.sql(), stored.type(), null, label, null, null);
+    return Operand.ofColumn(value.node(), stored.sql(), stored.type(), label);
   }
 
   private @Nullable Operand storedForm(Bound node) {
@@ -165,7 +184,7 @@ record IndexedExpression(Context context, ExpressionLowering expressions) {
     Map<String, String> columns = new HashMap<>();
     for (Bound part : parts) {
       if (part.meaning() instanceof Reference) {
-        columns.put(SqlNames.lower(part.name()), expressions.lower(part).sql());
+        columns.put(SqlNames.lower(part.name()), expressions.lower(part).exact().sql());
       }
     }
     return columns;

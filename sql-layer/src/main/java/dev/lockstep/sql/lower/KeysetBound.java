@@ -5,6 +5,7 @@ import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.lower.rewrite.Assumption;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.lower.value.StoredColumn;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -29,11 +30,13 @@ record KeysetBound(Context context, ExpressionLowering expressions) {
     if (!Conditions.isBinary(first)
         || !Set.of("<", ">").contains(first.name())
         || !(first.operand(0).ungrouped().meaning() instanceof Reference key)
+        || key.column().type().isWide()
         || !isConstant(first.operand(1))
         || !StoredColumn.isIndexedIn(first.operand(0), context)) {
       return null;
     }
-    List<String> bound = expressions.sidesOf(first);
+    // The bound may compare keys, where the ties compare values.
+    List<String> bound = expressions.sidesOf(first, "=");
     List<Assumption> assumptions = new ArrayList<>();
     for (Bound alternative : alternatives.subList(1, alternatives.size())) {
       List<String> tie = tieIn(alternative, key);
@@ -54,8 +57,35 @@ record KeysetBound(Context context, ExpressionLowering expressions) {
       holds &= context.assumes(assumption);
     }
     return holds && context.applies(RewriteRule.KEYSET_BOUND)
-        ? bound.get(0) + " " + first.name() + "= " + bound.get(1)
+        ? String.join(" " + first.name() + "= ", expressions.sidesOf(first, first.name() + "="))
         : null;
+  }
+
+  /**
+   * Adds the bound to {@code (a, b) > (?, ?)} if {@code a} compares by a key. SQLite starts in the
+   * index only for a row of columns.
+   */
+  Operand aroundRows(Operand comparison) throws StatementException {
+    Bound node = comparison.bound();
+    if (!context.searches(RewriteRule.KEYSET_BOUND)
+        || !Conditions.isBinary(node)
+        || !Set.of("<", "<=", ">", ">=").contains(node.name())
+        || !node.operands().stream().allMatch(side -> side.is(Form.ROW))) {
+      return comparison;
+    }
+    List<Bound> first = node.operands().stream().map(side -> side.ungrouped().operand(0)).toList();
+    if (!(first.get(0).bare().meaning() instanceof Reference)
+        || !isConstant(first.get(1))
+        || context.sortKey(Operand.of("", first.get(0).type())) == null
+        || !context.applies(RewriteRule.KEYSET_BOUND)) {
+      return comparison;
+    }
+    List<Operand> keys = context.comparisons().compare(node.name(), expressions.allChecked(first));
+    return comparison.with(
+        "(%s AND %s %s= %s)"
+            .formatted(
+                comparison.sql(), keys.get(0).sql(), node.name().charAt(0), keys.get(1).sql()),
+        comparison.type());
   }
 
   /** Returns the lowered sides of the alternative's {@code key = constant}, or null. */

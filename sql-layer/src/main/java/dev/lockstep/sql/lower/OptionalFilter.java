@@ -37,7 +37,11 @@ record OptionalFilter(Context context, ExpressionLowering expressions) {
     }
     if (switches.isEmpty()
         || filters.isEmpty()
-        || !filters.stream().allMatch(filter -> StoredColumn.isIndexedIn(filter, context))) {
+        || !filters.stream()
+            .allMatch(
+                filter ->
+                    StoredColumn.isIndexedIn(filter, context)
+                        || StoredColumn.isInvertedIn(filter, context))) {
       return null;
     }
     boolean isOn = true;

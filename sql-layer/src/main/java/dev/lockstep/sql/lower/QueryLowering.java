@@ -17,6 +17,7 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -32,21 +33,30 @@ final class QueryLowering {
   }
 
   /** The SQL of LIMIT and OFFSET. */
-  record Limit(String count, @Nullable String offset) {}
+  record Limit(String count, @Nullable String offset) {
+    /** Returns the SQL for the number of rows up to the last result. Negative means all. */
+    String rowsToLast() {
+      return offset == null
+          ? "(" + count + ")"
+          : "iif((%1$s) BETWEEN 0 AND %3$s AND (%2$s) BETWEEN 0 AND %3$s, (%1$s) + (%2$s), -1)"
+              .formatted(count, offset, Integer.MAX_VALUE);
+    }
+  }
 
   private final Context context;
   private final NumberedLabels labels;
-  private final DigitColumns digits;
+
   private final ExpressionLowering expressions;
   private final TemporaryIndex temporaryIndex;
+  private final InvertedSearch invertedSearch;
   private final Set<BoundSelect> beforeUpserts = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  QueryLowering(Context context, NumberedLabels labels, DigitColumns digits) {
-    this.digits = digits;
+  QueryLowering(Context context, NumberedLabels labels) {
     this.context = context;
     this.labels = labels;
     this.expressions = new ExpressionLowering(context, this);
     this.temporaryIndex = new TemporaryIndex(context, expressions);
+    this.invertedSearch = new InvertedSearch(context, expressions);
   }
 
   Context context() {
@@ -57,12 +67,12 @@ final class QueryLowering {
     return labels;
   }
 
-  DigitColumns digits() {
-    return digits;
-  }
-
   ExpressionLowering expressions() {
     return expressions;
+  }
+
+  InvertedSearch invertedSearch() {
+    return invertedSearch;
   }
 
   TemporaryIndex temporaryIndex() {
@@ -71,32 +81,45 @@ final class QueryLowering {
 
   /** Returns the SQL for the span of the query's tree. */
   String query(BoundQuery query) throws StatementException {
-    return query(query, false);
+    return query(query, query.isCompound());
   }
 
-  private String query(BoundQuery query, boolean handsOnDigits) throws StatementException {
+  /** Takes whether other SQL reads the results. */
+  private String query(BoundQuery query, boolean isRead) throws StatementException {
     EditedText text = new EditedText(query.source());
     with(query.with(), text);
     List<SelectLowering> selects = new ArrayList<>();
+    IndexedPage page = invertedSearch.pageOf(query);
     for (BoundSelect select : query.selects()) {
       selects.add(new SelectLowering(select, this, text));
       temporaryIndex.apply(query, select, text);
+      if (page == null) {
+        invertedSearch.apply(select, text);
+      }
+      new ExistsFirst(context, expressions).apply(query, select, text);
     }
-    CompoundRows compound = new CompoundRows(query);
+    CompoundRows compound = new CompoundRows(query, context);
     if (query.isCompound()) {
       compound.unify(selects, context.comparisons());
     }
     boolean isWrapped = compound.isWrapped();
-    ResultOrder order = new ResultOrder(this, query, selects.get(0).results(), isWrapped);
+    ResultOrder order =
+        new ResultOrder(this, query, selects.get(0).results(), isWrapped, new BitSet());
     context.setComputesResults(query.first().tree().hasGroupingSets());
     for (BoundQuery.SortKey key : query.orderBy()) {
       text.replace(key.node().place(), order.lower(key));
     }
     context.setComputesResults(false);
     Limit limit = limit(query.tree().limit(), query.limits(), text);
-    new SortedPrefix(context, query).apply(limit, text);
-    if (handsOnDigits) {
-      digits.produce(query, selects.get(0).results().values());
+    if (page == null || !invertedSearch.apply(page, limit, text)) {
+      new SortedPrefix(context, query).apply(limit, text);
+    }
+    new FirstGroups(context, query).apply(selects.get(0), limit, text);
+    new ExtremeRow(context, query).apply(text);
+    new BothEnds(context, query).apply(text);
+    for (SelectLowering select : selects) {
+      order.sortedAsNumbers().stream().forEach(select.results()::shorten);
+      select.results().widen(query.result(), isRead);
     }
     boolean mergesByValue = compound.mergesByValue();
     for (int i = 0; i < selects.size(); i++) {
@@ -120,14 +143,14 @@ final class QueryLowering {
     return beforeUpserts.contains(select);
   }
 
+  /** Lowers the query of a view. Its readers take the types from the lowered SQL. */
+  String view(BoundQuery query) throws StatementException {
+    return fenced(query, query(query));
+  }
+
   /** Lowers a query from which another one selects. */
   String source(BoundQuery query) throws StatementException {
     return fenced(query, query(query, true));
-  }
-
-  /** Like {@link #source}, for a reader that knows nothing of {@link DigitColumns}. */
-  String plainSource(BoundQuery query) throws StatementException {
-    return fenced(query, query(query));
   }
 
   /**
@@ -135,13 +158,10 @@ final class QueryLowering {
    * row.
    */
   String subquery(Subquery subquery) throws StatementException {
-    return subquery(subquery, false);
-  }
 
-  String subquery(Subquery subquery, boolean handsOnDigits) throws StatementException {
     boolean computesResults = context.computesResults();
     context.setComputesResults(false);
-    String sql = query(subquery.query(), handsOnDigits);
+    String sql = query(subquery.query(), true);
     context.setComputesResults(computesResults);
     return subquery.role() == Subquery.Role.ROW
         ? ScalarSubquery.checked(subquery.query(), sql, context.site())
@@ -168,7 +188,7 @@ final class QueryLowering {
             list(kept.stream().map(row.results().values()::get).toList()));
       }
     }
-    CompoundRows rows = new CompoundRows(query);
+    CompoundRows rows = new CompoundRows(query, context);
     if (rows.isSortedValues()) {
       rows.wrap(text);
     }

@@ -2,7 +2,11 @@ package dev.lockstep.sql.lower;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.bind.tree.Source;
+import dev.lockstep.sql.lower.value.CollationKeys;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
@@ -10,6 +14,8 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.Site;
+import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,19 +39,24 @@ final class ResultList {
     for (Results.Item item : results.items()) {
       for (Bound value : item.values()) {
         ofStar.set(values.size(), item.isStar());
-        if (item.isStar() && value.type().is(Kind.DECIMAL)) {
-          queries.digits().useDirectly(value.name());
-        }
-        values.add(item.isStar() ? columnOfStar(value) : queries.expressions().checked(value));
+
+        values.add(
+            item.isStar()
+                ? queries.context().longDecimals().ofStored(columnOfStar(value))
+                : queries.expressions().checked(value));
       }
     }
     queries.context().setComputesResults(false);
   }
 
   static Operand columnOfStar(Bound column) {
-    String table = column.syntax().qualifier();
+    Source.Role role = column.meaning() instanceof Reference name ? name.source().role() : null;
+    if (role == Source.Role.RETURNED_JOIN) {
+      return Operand.ofColumn(column, JoinedValues.held(column), column.type(), column.column());
+    }
+    String table = role == Source.Role.RETURNED_ALIAS ? null : column.syntax().qualifier();
     String sql = (table == null ? "" : Words.name(table) + ".") + Words.name(column.name());
-    return new Operand(column, sql, column.type(), null, column.column(), null, null);
+    return Operand.ofColumn(column, sql, column.type(), column.column());
   }
 
   /** Returns a value for each column, which may be replaced. */
@@ -53,12 +64,46 @@ final class ResultList {
     return values;
   }
 
+  /**
+   * Gives each decimal the form that columns of the relation hold.
+   *
+   * @param isRead whether other SQL reads the values, and might compare them
+   */
+  void widen(Relation relation, boolean isRead) {
+    for (int i = 0; i < values.size(); i++) {
+      Operand value = values.get(i);
+      SqlType type =
+          relation.complete() && i < relation.columns().size() ? relation.type(i) : value.type();
+      Operand result = queries.context().longDecimals().asResult(value, type);
+      // With a numeric affinity, SQLite would round the texts that meet this column.
+      boolean mayRound =
+          isRead
+              && type.isWide()
+              && !result.isLong()
+              && value.literal() == null
+              && !value.is(Kind.NULL)
+              && LongDecimals.areKeptAt(queries.context().site());
+      values.set(i, mayRound ? result.with("+(" + result.sql() + ")", result.type()) : result);
+    }
+  }
+
+  /** Makes a decimal a number, which fails for a long value. */
+  void shorten(int index) {
+    if (index < values.size() && values.get(index).isLong()) {
+      values.set(index, values.get(index).with(values.get(index).sql(), values.get(index).type()));
+    }
+  }
+
   boolean isOfStar(int index) {
     return ofStar.get(index);
   }
 
   /** Writes the values. SQLite labels a result with its SQL, so a changed one may need an alias. */
-  void write(EditedText text, boolean keepsLabels) {
+  void write(EditedText text, boolean keepsLabels) throws StatementException {
+    Site site = queries.context().site();
+    for (int i = 0; i < values.size() && site.destination() == Site.Destination.VIEW; i++) {
+      values.set(i, CollationKeys.recorded(values.get(i), site, false));
+    }
     int next = 0;
     for (Results.Item item : results.items()) {
       List<Operand> own = values.subList(next, next + item.values().size());

@@ -160,8 +160,15 @@ final class SelectLowering {
     if (sets != null) {
       join(sets);
     }
+    addToWhere(new SampledFilters(queries.context(), queries.expressions(), text).apply(select));
+    boolean hasNewWhere =
+        addToWhere(
+            queries.context().site().isStored()
+                ? List.of()
+                : new MixedJoins(queries.context()).conditions(select.from().joins()));
     // Without WHERE, SQLite would take a following ON CONFLICT for the condition of a join.
-    String where = queries.precedesUpsert(select) && endsWithSource() ? " WHERE true" : "";
+    String where =
+        queries.precedesUpsert(select) && endsWithSource() && !hasNewWhere ? " WHERE true" : "";
     String ending = select.distinctOn().isEmpty() ? groupBy : firstOfEachGroup(orderBy);
     if (ending != null) {
       Span rest = tree.outputs().get(0).span().through(tree.span());
@@ -169,6 +176,23 @@ final class SelectLowering {
     } else if (!where.isEmpty()) {
       text.replace(tree.span(), text.current(tree.span()) + where);
     }
+  }
+
+  /** Returns whether the conditions have become a WHERE clause of their own. */
+  private boolean addToWhere(List<String> conditions) {
+    if (conditions.isEmpty()) {
+      return false;
+    }
+    String all = String.join(" AND ", conditions);
+    Bound where = select.where();
+    List<Join> from = select.tree().from();
+    Span place = where == null ? from.get(from.size() - 1).span() : where.place();
+    text.replace(
+        place,
+        where == null
+            ? text.current(place) + " WHERE " + all
+            : "(" + text.current(place) + ") AND " + all);
+    return where == null;
   }
 
   private boolean endsWithSource() {
@@ -212,13 +236,20 @@ final class SelectLowering {
     for (Bound key : select.distinctOn()) {
       keys.add(EqualityKeys.orValue(expressions.checked(key)).sql());
     }
-    StringJoiner order = new StringJoiner(", ", " ORDER BY ", "").setEmptyValue("");
+    String order = orderBy.isEmpty() ? "" : " ORDER BY " + String.join(", ", sortKeys(orderBy));
+    return " QUALIFY row_number() OVER (PARTITION BY " + keys + order + ") = 1";
+  }
+
+  /** Returns the keys of ORDER BY as expressions, for a place that does not know the results. */
+  List<String> sortKeys(List<BoundQuery.SortKey> orderBy) throws StatementException {
+    ExpressionLowering expressions = queries.expressions();
+    List<String> keys = new ArrayList<>();
     for (BoundQuery.SortKey key : orderBy) {
       Operand value = expressions.checked(select.valueOf(key));
       String sql = Objects.requireNonNullElse(queries.context().sortKey(value), value.sql());
-      order.add(
-          expressions.sortKey(key.node(), value.with(sql, value.type()), key.notNull()).sql());
+      Operand sorted = value.isLong() ? value : value.with(sql, value.type());
+      keys.add(expressions.sortKey(key.node(), sorted, key.notNull()).sql());
     }
-    return " QUALIFY row_number() OVER (PARTITION BY " + keys + order + ") = 1";
+    return keys;
   }
 }

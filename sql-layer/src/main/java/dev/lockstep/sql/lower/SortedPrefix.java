@@ -8,16 +8,12 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.TableIndex;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.text.Span;
-import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,26 +47,6 @@ final class SortedPrefix {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
-  private record Key(Bound column, Detail.Order order, boolean notNull) {
-    String name() {
-      return SqlNames.lower(column.name());
-    }
-
-    boolean hasNullsLast() {
-      return order.nulls() == null ? !order.descending() : order.nulls() == Detail.Nulls.NULLS_LAST;
-    }
-
-    /** Whether NULL goes to the other end than in an index. */
-    boolean movesNulls() {
-      return !notNull && hasNullsLast() != order.descending();
-    }
-
-    String direction() {
-      String nulls = hasNullsLast() ? " NULLS LAST" : " NULLS FIRST";
-      return (order.descending() ? " DESC" : "") + (movesNulls() ? nulls : "");
-    }
-  }
-
   private final Context context;
   private final BoundQuery query;
   private final BoundSelect select;
@@ -83,7 +59,12 @@ final class SortedPrefix {
 
   /** Edits a query whose clauses are lowered, if the rule applies. */
   void apply(QueryLowering.Limit limit, EditedText text) throws StatementException {
-    if (!context.allows(RewriteRule.SORTED_PREFIX) || !hasSimpleForm()) {
+    if (!context.allows(RewriteRule.SORTED_PREFIX)
+        || query.orderBy().size() < 2
+        || context.hasAnalyticalForm()
+        || select.tree().distinct()
+        || !select.distinctOn().isEmpty()
+        || !wantsFirstRowsOfTable(query)) {
       return;
     }
     BoundJoin join = select.from().joins().get(0);
@@ -93,7 +74,7 @@ final class SortedPrefix {
     }
     Conditions where = Conditions.of(select.where());
     Set<String> fixed = where.fixedColumns(join.source(), value -> true);
-    List<Key> keys = keysOf(join.source());
+    List<SortColumn> keys = SortColumn.allOf(query, join.source(), context);
     for (TableIndex index : context.indexes().of(table)) {
       List<TableIndex.Key> indexed = index.keysAfter(fixed);
       int served = servedKeys(keys, indexed);
@@ -101,28 +82,25 @@ final class SortedPrefix {
           && where.columnsOf(join.source()).containsAll(index.conditionColumns())
           && !hasRival(index, table, fixed)
           && context.applies(RewriteRule.SORTED_PREFIX)) {
-        boolean isReversed =
-            keys.get(served).order().descending() != indexed.get(served).descending();
-        write(join, keys, served, isReversed ? " DESC" : "", countOf(limit), text);
+        boolean isReversed = keys.get(served).reverses(indexed.get(served));
+        write(join, keys, served, isReversed ? " DESC" : "", limit.rowsToLast(), text);
         return;
       }
     }
   }
 
   /** Whether the first rows of one table are wanted, whatever the enclosing query's row is. */
-  private boolean hasSimpleForm() {
+  static boolean wantsFirstRowsOfTable(BoundQuery query) {
+    BoundSelect select = query.first();
     QueryTree.Select tree = select.tree();
     QueryTree.Limit limit = query.tree().limit();
-    if (query.orderBy().size() < 2
-        || query.isCompound()
+    if (query.isCompound()
         || limit.count() == null
         || limit.withTies()
-        || context.hasAnalyticalForm()
         || select.from().joins().size() != 1
         || select.from().sets() != null
         || select.hasAggregate()
-        || tree.distinct()
-        || select.clauses().size() > (tree.where() == null ? 0 : 1)) {
+        || select.clauses().size() > select.distinctOn().size() + (tree.where() == null ? 0 : 1)) {
       return false;
     }
     Source source = select.from().joins().get(0).source();
@@ -131,37 +109,17 @@ final class SortedPrefix {
         && query.limits().stream()
             .noneMatch(value -> value.literal() instanceof Long rows && rows > LIMIT_MAX)
         && Stream.concat(select.clauses().stream(), query.limits().stream())
-            .allMatch(
-                node ->
-                    Conditions.isRepeatable(node)
-                        && Conditions.referencesIn(node).stream()
-                            .allMatch(name -> name.source() == source));
-  }
-
-  /** Returns no keys unless all are columns that sort by their stored values. */
-  private List<Key> keysOf(Source source) throws StatementException {
-    List<Key> keys = new ArrayList<>();
-    for (BoundQuery.SortKey key : query.orderBy()) {
-      Bound column = select.valueOf(key).ungrouped();
-      if (!Conditions.isColumnOf(source, column)
-          || key.node().contains(part -> part.form() == Form.COLLATE)
-          || context.sortKey(Operand.of(column.name(), column.type())) != null) {
-        return List.of();
-      }
-      Detail.Order order = (Detail.Order) Objects.requireNonNull(key.node().detail());
-      keys.add(new Key(column, order, key.notNull()));
-    }
-    return keys;
+            .allMatch(node -> Conditions.readsOnly(source, node));
   }
 
   /** Returns how many keys precede the first that the index has in another order, or else 0. */
-  private static int servedKeys(List<Key> keys, List<TableIndex.Key> indexed) {
+  static int servedKeys(List<SortColumn> keys, List<TableIndex.Key> indexed) {
     for (int i = 0; i < Math.min(keys.size(), indexed.size()); i++) {
       if (!indexed.get(i).isColumn(keys.get(i).name())) {
         return 0;
       }
-      boolean isReversed = keys.get(i).order().descending() != indexed.get(i).descending();
-      boolean isFirstReversed = keys.get(0).order().descending() != indexed.get(0).descending();
+      boolean isReversed = keys.get(i).reverses(indexed.get(i));
+      boolean isFirstReversed = keys.get(0).reverses(indexed.get(0));
       if (i > 0 && (keys.get(i).movesNulls() || isReversed != isFirstReversed)) {
         return i;
       }
@@ -176,17 +134,14 @@ final class SortedPrefix {
         .anyMatch(key -> key.isAmong(fixed) && !key.columns().stream().allMatch(chosen::reads));
   }
 
-  /** Returns the SQL for the number of rows up to the last result. Negative means all. */
-  private static String countOf(QueryLowering.Limit limit) {
-    return limit.offset() == null
-        ? "(" + limit.count() + ")"
-        : "iif((%1$s) BETWEEN 0 AND %3$s AND (%2$s) BETWEEN 0 AND %3$s, (%1$s) + (%2$s), -1)"
-            .formatted(limit.count(), limit.offset(), Integer.MAX_VALUE);
-  }
-
   /** The rowid breaks ties as the index does, so that the pages of an OFFSET fit together. */
   private void write(
-      BoundJoin join, List<Key> keys, int served, String ties, String count, EditedText text) {
+      BoundJoin join,
+      List<SortColumn> keys,
+      int served,
+      String ties,
+      String count,
+      EditedText text) {
     String table = Words.name(join.tree().name());
     String rowid = table + "._rowid_";
     List<String> names = IntStream.range(0, keys.size()).mapToObj(i -> "k" + i).toList();

@@ -7,6 +7,7 @@ import dev.lockstep.sql.lower.analytical.AnalyticalForms;
 import dev.lockstep.sql.lower.rewrite.Assumption;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.rewrite.Rewrites;
+import dev.lockstep.sql.lower.value.CollationKeys;
 import dev.lockstep.sql.lower.value.Context;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.Operand;
@@ -16,6 +17,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.ParameterSpelling;
+import dev.lockstep.sql.type.Site;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,10 +29,9 @@ public final class StatementLowering {
   private final QueryLowering queries;
   private final EditedText text;
 
-  private StatementLowering(
-      String sql, Context context, NumberedLabels labels, boolean handsOnDigits) {
+  private StatementLowering(String sql, Context context, NumberedLabels labels) {
     this.context = context;
-    this.queries = new QueryLowering(context, labels, new DigitColumns(context, handsOnDigits));
+    this.queries = new QueryLowering(context, labels);
     this.text = new EditedText(sql);
   }
 
@@ -46,7 +47,7 @@ public final class StatementLowering {
       throws StatementException {
     Set<Integer> unconverted = new HashSet<>();
     boolean keepsNumbers = false;
-    boolean handsOnDigits = true;
+
     boolean isAnalytical = AnalyticalForms.areIn(statement.tree());
     while (true) {
       Parameters parameters = new Parameters(Set.copyOf(unconverted));
@@ -55,19 +56,15 @@ public final class StatementLowering {
           new NumberedLabels(keepsNumbers ? null : spelling, statement.source());
       StatementLowering lowering =
           new StatementLowering(
-              statement.source(),
-              new Context(statement.site(), parameters, rewrites),
-              labels,
-              handsOnDigits);
+              statement.source(), new Context(statement.site(), parameters, rewrites), labels);
       if (isAnalytical) {
         lowering.context.noteAnalyticalForm();
       }
       lowering.statement(statement);
       boolean hasFoundForm = !isAnalytical && lowering.context.hasAnalyticalForm();
       isAnalytical |= hasFoundForm;
-      boolean hasMisusedDigits = lowering.queries.digits().isMisused();
-      handsOnDigits &= !hasMisusedDigits;
-      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm || hasMisusedDigits) {
+
+      if (unconverted.addAll(parameters.conflicting()) || hasFoundForm) {
         continue;
       }
       String numbered = lowering.text.current();
@@ -89,11 +86,13 @@ public final class StatementLowering {
     if (value.contains(part -> part.form() == Form.KEYWORD && part.name().equals("DEFAULT"))) {
       throw Refusal.of(Refusal.SYNTAX, "DEFAULT is not allowed in an expression of a table");
     }
-    StatementLowering lowering =
-        new StatementLowering(sql, context, new NumberedLabels(null, sql), false);
+    StatementLowering lowering = new StatementLowering(sql, context, new NumberedLabels(null, sql));
     Operand lowered = lowering.queries.expressions().lower(value);
     if (target != null) {
       lowered = context.conversions().assign(lowered, target.type(), target.label(), true);
+    } else if (context.site().destination() == Site.Destination.DEFAULT && value.is(Form.CAST)) {
+      // This is the new value of a column whose type changes.
+      lowered = lowered.exact();
     }
     lowering.text.replace(value.place(), lowered.sql());
     return lowering.text.current();
@@ -106,13 +105,18 @@ public final class StatementLowering {
     } else if (statement instanceof BoundChange change) {
       ChangeLowering.lower(change, queries, text);
     } else if (statement instanceof BoundStatement.View view) {
-      text.replace(view.query().tree().span(), queries.source(view.query()));
+      text.replace(view.query().tree().span(), queries.view(view.query()));
     } else if (statement instanceof BoundStatement.Index index) {
       for (Bound node : index.expressions()) {
         Operand key = queries.expressions().checked(node);
         // For a bare column, CompanionIndexes adds a second index.
         boolean needsKey = EqualityKeys.isIndexedByKey(key) && node.bare().form() != Form.COLUMN;
-        text.replace(node.place(), (needsKey ? EqualityKeys.orValue(key) : key).sql());
+        text.replace(
+            node.place(),
+            (needsKey
+                    ? EqualityKeys.orValue(key)
+                    : CollationKeys.recorded(key.exact(), context.site(), true))
+                .sql());
       }
     } else if (statement instanceof BoundStatement.Trigger trigger) {
       Bound when = trigger.when();

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +143,29 @@ final class TemporaryIndex {
     List<Relation.Column> columns = source.relation().columns();
     StoredColumn first = columns.isEmpty() ? null : StoredColumn.ofTable(columns.get(0));
     return first == null ? List.of() : context.indexes().of(first.table());
+  }
+
+  /**
+   * Returns the SQL for an EXISTS that a set of values can answer, or null. The set takes each
+   * value once, and needs no copy of the table.
+   */
+  @Nullable String lookupFor(Bound node) throws StatementException {
+    SemiJoin exists =
+        context.allows(RewriteRule.TEMPORARY_INDEX)
+            ? SemiJoin.of(node, context, expressions)
+            : null;
+    if (exists == null
+        || exists.filters().all().stream().anyMatch(Conditions::mayFail)
+        || exists.links().stream().noneMatch(link -> repeats(link.equality().value()))
+        || !isUnserved(exists.join(), Conditions.of(exists.query().first().where()))
+        || !context.applies(RewriteRule.TEMPORARY_INDEX)) {
+      return null;
+    }
+    // After WHEN, a NULL on either side is a miss, as it is for the equality.
+    return "CASE WHEN (%s) IN (%s) THEN 1 ELSE 0 END"
+        .formatted(
+            exists.links().stream().map(SemiJoin.Link::outer).collect(Collectors.joining(", ")),
+            exists.select(exists.links(), exists.filters().all(), expressions));
   }
 
   /** Edits a SELECT whose clauses are lowered, if the rule applies. */

@@ -8,6 +8,7 @@ import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.system.SystemRead;
@@ -24,6 +25,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +40,7 @@ import java.util.Set;
 final class AccessSchema implements AutoCloseable {
   /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
   private static final Set<String> FREE =
-      Set.of("sqlite_schema", WrittenTexts.TABLE, "sqlite_sequence");
+      Set.of("sqlite_schema", WrittenTexts.TABLE, ObjectTable.TABLE, "sqlite_sequence");
 
   /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS =
@@ -57,9 +59,13 @@ final class AccessSchema implements AutoCloseable {
   /** A query that needs the same privilege as PRAGMA foreign_key_check. */
   private static final String ORPHANS = "SELECT 1 FROM temp.pragma_foreign_key_check";
 
+  /** The column of a sequence's increment. It is part of the definition, which all users see. */
+  private static final Set<Integer> INCREMENT = Set.of(1);
+
   private final Connection source;
   private final SchemaCopy copy;
   private final Map<Integer, String> namesByRoot = new HashMap<>();
+  private final Set<Integer> sequenceRoots = new HashSet<>();
   private Map<String, String> namesByAddress;
 
   private AccessSchema(Connection source, SchemaCopy copy) throws SQLException {
@@ -68,9 +74,12 @@ final class AccessSchema implements AutoCloseable {
     try (Statement statement = copy.connection().createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0")) {
+                "SELECT rootpage, tbl_name, sql FROM sqlite_schema WHERE rootpage > 0")) {
       while (row.next()) {
         namesByRoot.put(row.getInt(1), SqlNames.lower(row.getString(2)));
+        if (row.getString(3) != null && SequenceUpdate.isSequence(row.getString(3))) {
+          sequenceRoots.add(row.getInt(1));
+        }
       }
     }
     namesByRoot.put(1, "sqlite_schema");
@@ -89,11 +98,14 @@ final class AccessSchema implements AutoCloseable {
     }
   }
 
+  /** Leaves out the queries of materialized views, so that reading one needs the right CREATE. */
   private static List<String> viewsAsTables(Connection source) throws SQLException {
     List<String> tables = new ArrayList<>();
+    String query =
+        "SELECT name FROM sqlite_schema WHERE type = 'view'"
+            + (ObjectTable.exists(source) ? " AND NOT " + ObjectTable.IS_OWNED_VIEW : "");
     try (Statement statement = source.createStatement();
-        ResultSet views =
-            statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'")) {
+        ResultSet views = statement.executeQuery(query)) {
       while (views.next()) {
         List<String> names = quotedColumns(source, views.getString(1));
         if (!names.isEmpty()) {
@@ -218,7 +230,9 @@ final class AccessSchema implements AutoCloseable {
     }
     Map<String, Integer> tables = new HashMap<>();
     for (int root : program.readRoots()) {
-      add(tables, nameOf(root), Privilege.SELECT.bit());
+      if (!sequenceRoots.contains(root) || !program.readColumns(root).equals(INCREMENT)) {
+        add(tables, nameOf(root), Privilege.SELECT.bit());
+      }
     }
     int changes = changes(shape);
     boolean alone = program.writtenRoots().size() == 1;

@@ -27,12 +27,15 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ObjectName;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -111,21 +114,23 @@ public final class AccessStatements {
   static AnalyzedStatement analyze(Connection connection, Catalog catalog, StatementShape shape)
       throws StatementException, SQLException {
     return analyze(
-        new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement(), connection, catalog, shape);
+        new SqlParser(shape.sql(), Dialect.EXTENDED).parseStatement(),
+        GrantScope.UNNAMED,
+        catalog,
+        shape);
   }
 
   private static AnalyzedStatement analyze(
-      StatementTree tree, Connection connection, Catalog catalog, StatementShape shape)
+      StatementTree tree, GrantScope scope, Catalog catalog, StatementShape shape)
       throws StatementException, SQLException {
     if (tree instanceof AccessCommand.InPart part) {
-      return warning(analyze(part.command(), connection, catalog, shape), part.warnings());
+      return warning(analyze(part.command(), scope, catalog, shape), part.warnings());
     } else if (tree instanceof AccessCommand.InSchemas named) {
-      List<String> warnings = checkSchemas(named.schemas(), catalog);
-      return warning(analyze(named.command(), connection, catalog, shape), warnings);
+      return inSchema(named.schemas().get(0), named.command(), catalog, shape);
     } else if (tree instanceof AccessCommand.SequenceRights rights) {
-      return new SequenceGrants(catalog).of(rights);
+      return new SequenceGrants(catalog, scope).of(rights);
     } else if (tree instanceof AccessCommand.DefaultRights rights) {
-      return new SequenceGrants(catalog).of(rights);
+      return new SequenceGrants(catalog, scope).of(rights);
     } else if (tree instanceof DatabaseCommand command) {
       return database(command, shape);
     } else if (tree instanceof AccessCommand.CreateUser create) {
@@ -137,9 +142,9 @@ public final class AccessStatements {
     } else if (tree instanceof AccessCommand.Membership roles) {
       return roles(roles.grants(), roles.roles(), roles.grantees());
     } else if (tree instanceof AccessCommand.CreateRight right) {
-      return createRight(right);
+      return createRight(right, scope, catalog);
     } else if (tree instanceof AccessCommand.TableRights rights) {
-      return tableRights(rights, catalog);
+      return tableRights(rights, scope, catalog);
     }
     return setting((AccessCommand.Setting) tree);
   }
@@ -151,23 +156,25 @@ public final class AccessStatements {
   }
 
   /**
-   * Rights that were meant for another schema would open this one's tables. PostgreSQL's dialect
-   * refuses that. Other clients have always been able to name any schema, and get a warning.
+   * Rights that were meant for an unknown schema would open the tables of public. PostgreSQL's
+   * dialect refuses that. Other clients have always been able to name any schema, and get a
+   * warning.
    */
-  private static List<String> checkSchemas(List<String> schemas, Catalog catalog)
-      throws StatementException {
-    for (String schema : schemas) {
-      if (catalog.isThisSchema(schema)) {
-        continue;
-      } else if (catalog.dialect().isPostgresql()) {
-        throw Refusal.of(
-            SqlState.INVALID_SCHEMA_NAME,
-            "rights are kept only for the schema %s, and not for %s"
-                .formatted(catalog.schemaName(), schema));
-      }
-      return List.of("the name " + schema + " is ignored: this applies to the only schema");
+  private static AnalyzedStatement inSchema(
+      String name, AccessCommand command, Catalog catalog, StatementShape shape)
+      throws StatementException, SQLException {
+    String schema =
+        catalog.isThisSchema(name) ? QualifiedName.PUBLIC : catalog.schema().schemaNamed(name);
+    if (schema != null) {
+      return analyze(command, GrantScope.named(schema), catalog, shape);
+    } else if (catalog.dialect().isPostgresql() || catalog.schema().schemas().size() > 1) {
+      throw Refusal.of(
+          SqlState.INVALID_SCHEMA_NAME,
+          "rights are kept only for the user's schemas, and not for " + name);
     }
-    return List.of();
+    return warning(
+        analyze(command, GrantScope.UNNAMED, catalog, shape),
+        List.of("the name " + name + " is ignored: this applies to the only schema"));
   }
 
   /** The leader carries the command out, because it must ask the nodes. The SQL only fails. */
@@ -295,10 +302,17 @@ public final class AccessStatements {
     return grantee + ", 'user', '', " + rights + ", " + (options.password() == null ? "NULL" : "?");
   }
 
-  private static AnalyzedStatement createRight(AccessCommand.CreateRight command) {
+  private static AnalyzedStatement createRight(
+      AccessCommand.CreateRight command, GrantScope scope, Catalog catalog)
+      throws StatementException, SQLException {
     boolean grants = command.grants();
+    if (grants && scope.isNamed() && catalog.schema().schemas().size() > 1) {
+      throw Refusal.unsupported(
+          "CREATE cannot be limited to one schema, and allows reading and writing all of them; if"
+              + " you mean that, write GRANT CREATE TO …");
+    }
     List<String> grantees = command.grantees();
-    int rights = command.hasCreate() ? Privilege.CREATE.bit() : 0;
+    int rights = command.hasCreate() && scope.isPublic() ? Privilege.CREATE.bit() : 0;
     return statement(
         grants
             ? grant(grantees, "database", List.of(""), rights)
@@ -306,7 +320,8 @@ public final class AccessStatements {
         change(grants, command.hasCreate() ? "CREATE" : "CONNECT", grantees));
   }
 
-  private static AnalyzedStatement tableRights(AccessCommand.TableRights command, Catalog catalog)
+  private static AnalyzedStatement tableRights(
+      AccessCommand.TableRights command, GrantScope scope, Catalog catalog)
       throws StatementException, SQLException {
     boolean grants = command.grants();
     List<String> grantees = command.grantees();
@@ -316,18 +331,22 @@ public final class AccessStatements {
             || !command.tables().get(0).name().startsWith(RoutineView.ROUTINE_PREFIX))) {
       throw Refusal.of(Refusal.SYNTAX, "write EXECUTE ON FUNCTION, or EXECUTE ON PROCEDURE");
     } else if (command.tables().isEmpty()) {
+      boolean hasOneSchema = catalog.schema().schemas().size() == 1;
+      String rows = hasOneSchema ? "kind IN ('database', 'table')" : scope.rowsOnAny();
       return statement(
           grants
-              ? grant(grantees, "database", List.of(""), rights)
-              : revoke(grantees, "kind IN ('database', 'table')", rights),
-          change(grants, Privilege.describe(rights) + " ON ALL TABLES", grantees).onObjects());
+              ? grant(grantees, scope.kind(), List.of(scope.object()), rights)
+              : revoke(grantees, rows, rights),
+          change(grants, Privilege.describe(rights) + " ON ALL TABLES" + scope.clause(), grantees)
+              .onObjects());
     }
     List<String> tables = new ArrayList<>();
     for (ObjectName table : command.tables()) {
-      tables.add(existingTable(table, catalog));
+      boolean isDropped = !grants && isDroppedWithGrants(table, catalog);
+      tables.add(isDropped ? SqlNames.lower(table.name()) : existingTable(table, catalog));
       if (!grants
           && Privilege.UPDATE.in(rights)
-          && catalog.sequences().find(table.name()) != null) {
+          && (isDropped || catalog.sequences().find(table.name()) != null)) {
         rights |= Privilege.USAGE.bit();
       }
     }
@@ -427,6 +446,11 @@ public final class AccessStatements {
             .distinct()
             .map(name -> "(" + literal(name) + ")")
             .collect(Collectors.joining(", "));
+    String onAll =
+        tables.stream()
+            .map(table -> GrantScope.around(table).rowsOnAll())
+            .distinct()
+            .collect(Collectors.joining(" OR "));
     return UPDATE
         + " SET rights = CASE kind WHEN 'table' THEN rights & ~"
         + rights
@@ -434,7 +458,9 @@ public final class AccessStatements {
         + literals(tables)
         + ") AND grantee IN ("
         + literals(grantees)
-        + ")) OR (kind = 'database' AND rights & "
+        + ")) OR (("
+        + (tables.isEmpty() ? "0" : onAll)
+        + ") AND rights & "
         + rights
         + " AND grantee IN (WITH RECURSIVE given(name) AS (VALUES "
         + names
@@ -465,6 +491,27 @@ public final class AccessStatements {
 
   private static AnalyzedStatement statement(String sql, AccessChange change) {
     return AnalyzedStatement.changingAccess(sql, change);
+  }
+
+  /** Grants belong to names and outlast a DROP, so REVOKE must accept such a name. */
+  static boolean isDroppedWithGrants(ObjectName object, Catalog catalog)
+      throws StatementException, SQLException {
+    String name = SqlNames.lower(object.name());
+    return catalog.schema().relation(name) == null && hasGrants(name, catalog.connection());
+  }
+
+  /** Whether anybody has a right on the table, view or sequence with this lower-case name. */
+  static boolean hasGrants(String name, Connection connection) throws SQLException {
+    String query =
+        "SELECT 1 FROM %s WHERE kind = 'table' AND object = %s AND rights"
+            .formatted(TABLE, literal(name));
+    if (!Catalog.compiles(connection, query)) {
+      return false;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next();
+    }
   }
 
   /** Returns the name of a table or view in lower case, or throws if there is none. */

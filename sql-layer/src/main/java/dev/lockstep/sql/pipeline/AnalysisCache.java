@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A two-generation cache of analysis results for one schema version. Each text has one entry, which
- * holds the {@link Fact}s that have been asked for. When the young generation is full, it replaces
- * the old one; a hit in the old generation is copied to the young one. This keeps entries that are
- * in use without locking readers.
+ * A two-generation cache of analysis results for one schema version. Each text has one entry in
+ * each {@linkplain Fact#scope scope}, which holds the {@link Fact}s that have been asked for. When
+ * the young generation is full, it replaces the old one; a hit in the old generation is copied to
+ * the young one. This keeps entries that are in use without locking readers.
  *
  * <p>Thread-safe.
  */
@@ -23,14 +23,18 @@ final class AnalysisCache {
   /** The facts of one text, as an immutable linked list. */
   private record Entry(String fact, Object result, Entry next) {}
 
+  private record Key(String scope, String text) {}
+
   private static final class Generation {
-    final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    final Map<Key, Entry> entries = new ConcurrentHashMap<>();
     final Map<String, Integer> counts = new ConcurrentHashMap<>();
     final AtomicLong characters = new AtomicLong();
 
     @SuppressWarnings("unchecked") // put stores each result with its own fact.
     <T> T get(Fact<T> fact, String text) {
-      for (Entry entry = entries.get(text); entry != null; entry = entry.next) {
+      for (Entry entry = entries.get(new Key(fact.scope(), text));
+          entry != null;
+          entry = entry.next) {
         if (entry.fact.equals(fact.name())) {
           return (T) entry.result;
         }
@@ -78,8 +82,11 @@ final class AnalysisCache {
     if (weight == Fact.UNCACHED || young.get(fact, text) != null) {
       return;
     }
-    Entry entry = young.entries.compute(text, (key, rest) -> new Entry(fact.name(), result, rest));
-    if (young.characters.addAndGet(entry.next == null ? weight + text.length() : weight)
+    Entry entry =
+        young.entries.compute(
+            new Key(fact.scope(), text), (key, rest) -> new Entry(fact.name(), result, rest));
+    if (young.characters.addAndGet(
+                entry.next == null ? weight + text.length() + fact.scope().length() : weight)
             > CHARACTERS_MAX
         || young.counts.merge(fact.name(), 1, Integer::sum) > ANSWERS_MAX) {
       generations.compareAndSet(present, new Generations(new Generation(), young));

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.MigratedTables;
@@ -15,6 +16,7 @@ import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
 import dev.lockstep.sql.runtime.connection.Connections;
@@ -28,8 +30,8 @@ import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.sqlite.SQLiteConnection;
@@ -58,6 +60,9 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
+  /** Each tenant of an application may have a search path, and so a compiler, of its own. */
+  private static final int COMPILERS_MAX = 8;
+
   private final SQLiteConnection connection;
   private final ModeWarnings warnings;
   private final SchemaReader schemas;
@@ -66,8 +71,10 @@ final class AnalysisConnection implements AutoCloseable {
   private ReusableStatement begin;
   private ReusableStatement end;
   private ReusableStatement readSchemaVersion;
-  private final Map<ClientDialect, StatementCompiler> compilers =
-      new EnumMap<>(ClientDialect.class);
+
+  /** The least recently used compiler comes first. */
+  private final Map<ClientOptions, StatementCompiler> compilers =
+      new LinkedHashMap<>(COMPILERS_MAX, 1, /* accessOrder= */ true);
 
   /** The compiler that was used last. It still has the bytecode of what it has analysed. */
   private StatementCompiler compiler;
@@ -136,22 +143,31 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  private void useCompilerOf(ClientDialect dialect) throws SQLException {
-    if (!compilers.containsKey(dialect)) {
-      compilers.put(dialect, new StatementCompiler(schemas.catalog(connection, dialect), warnings));
+  private void useCompilerOf(ClientOptions options) throws SQLException {
+    if (!compilers.containsKey(options)) {
+      if (compilers.size() == COMPILERS_MAX) {
+        compilers.remove(compilers.keySet().iterator().next());
+      }
+      compilers.put(options, new StatementCompiler(schemas.catalog(connection, options), warnings));
     }
-    compiler = compilers.get(dialect);
+    compiler = compilers.get(options);
   }
 
-  Analysis analyze(String text, ClientDialect dialect) throws StatementException, SQLException {
-    useCompilerOf(dialect);
+  Analysis analyze(String text, ClientOptions options) throws StatementException, SQLException {
+    useCompilerOf(options);
     return TextAnalysis.of(text, connection, compiler, cancellationHandler.cancellation())
         .withSchemaVersion(compilerSchemaVersion);
   }
 
-  List<Analysis> analyzeBatch(List<String> texts, ClientDialect dialect)
+  <T> T lookUp(StepClient.Lookup<T> lookup, ClientOptions options)
       throws StatementException, SQLException {
-    useCompilerOf(dialect);
+    useCompilerOf(options);
+    return lookup.in(compiler.mode().catalog(), new CallCompiler(compiler));
+  }
+
+  List<Analysis> analyzeBatch(List<String> texts, ClientOptions options)
+      throws StatementException, SQLException {
+    useCompilerOf(options);
     return TextAnalysis.ofBatch(texts, connection, compiler, cancellationHandler.cancellation())
         .stream()
         .map(analysis -> analysis.withSchemaVersion(compilerSchemaVersion))
@@ -163,9 +179,9 @@ final class AnalysisConnection implements AutoCloseable {
    *
    * @param number the statement's 0-based index
    */
-  DescribedStatement describe(String text, int number, ClientDialect dialect)
+  DescribedStatement describe(String text, int number, ClientOptions options)
       throws StatementException, SQLException {
-    Analysis analysis = analyze(text, dialect);
+    Analysis analysis = analyze(text, options);
     if (describer == null) {
       describer = new StatementDescriber(connection, compiler.mode().catalog());
     }
@@ -242,7 +258,10 @@ final class AnalysisConnection implements AutoCloseable {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {
       compilers.clear();
-      useCompilerOf(compiler == null ? ClientDialect.LOCKSTEP : compiler.dialect());
+      useCompilerOf(
+          compiler == null
+              ? ClientOptions.of(ClientDialect.LOCKSTEP)
+              : compiler.mode().catalog().options());
       compilerSchemaVersion = version;
       schema = null;
       closeCopies();

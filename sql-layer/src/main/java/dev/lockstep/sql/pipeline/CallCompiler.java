@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.MaterializedView;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.facts.bytecode.Program;
@@ -8,20 +9,28 @@ import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.routine.procedure.ClientCall;
+import dev.lockstep.sql.routine.procedure.DeferredFiring;
 import dev.lockstep.sql.routine.procedure.NarrowRows;
 import dev.lockstep.sql.routine.procedure.Probes;
 import dev.lockstep.sql.routine.procedure.ProgramCompiler;
 import dev.lockstep.sql.routine.procedure.StatementTranslator;
+import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.routine.procedure.TableAccess;
 import dev.lockstep.sql.routine.procedure.TriggeredWrite;
+import dev.lockstep.sql.routine.procedure.ViewWrite;
 import dev.lockstep.sql.routine.procedure.WritingCommonTables;
 import dev.lockstep.sql.routine.variable.RoutineCall;
+import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.WritingWith;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.syntax.routine.SetConstraints;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -39,6 +48,21 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
 
   /** Analyses a client's statement of the standard mode. */
   List<AnalyzedStatement> analyze(StatementShape shape) throws StatementException, SQLException {
+    try {
+      return analyzeWhole(shape);
+    } catch (StatementException e) {
+      if (!e.error().sqlState().equals(Refusal.UNSUPPORTED)
+          || WritingWith.isMeantBy(shape)
+          || !WritingCommonTables.locksIn(shape)) {
+        throw e;
+      }
+      // In a program, a common table with FOR UPDATE is a query of its own.
+      return List.of(WritingCommonTables.translate(shape.sql(), compiler.mode().catalog(), this));
+    }
+  }
+
+  private List<AnalyzedStatement> analyzeWhole(StatementShape shape)
+      throws StatementException, SQLException {
     Routines routines = compiler.mode().catalog().routines();
     if (shape.word(0).equals("DO")) {
       return List.of(block(RoutineParser.routine(shape.sql())));
@@ -48,6 +72,10 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       return List.of(calls().call(shape.sql()));
     } else if (WritingWith.isMeantBy(shape)) {
       return List.of(WritingCommonTables.translate(shape.sql(), compiler.mode().catalog(), this));
+    } else if (shape.kind() == StatementKind.DML
+        && routines.triggers().stream().anyMatch(FunctionTrigger::isInsteadOf)
+        && ViewWrite.isMeantBy(tryParse(shape.sql()), routines)) {
+      return List.of(ViewWrite.ofClient(shape.sql(), compiler.mode().catalog(), this));
     } else if (routines.isEmpty() || !namesRoutine(shape, routines)) {
       return withoutRoutines(shape);
     }
@@ -60,6 +88,10 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       return compiler.analyzeSql(StatementShape.of(sql));
     } catch (StatementException notFoldable) {
       if (query == null || !calls().hasOnlyValues(query)) {
+        if (query != null
+            && Stepwise.isCalledIn(sql, compiler.mode().catalog().namespace().ofStoredNames())) {
+          throw Stepwise.needed();
+        }
         throw notFoldable.tracedBack(sql, shape.sql());
       }
       return List.of(calls().call(shape.sql()));
@@ -101,6 +133,19 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       }
     }
     return warnings;
+  }
+
+  /** Makes programs of those translations of a client's statement that reach a trigger. */
+  List<AnalyzedStatement> withTriggers(String sql, List<AnalyzedStatement> translations)
+      throws StatementException, SQLException {
+    if (TextAnalysis.isDefinition(sql)) {
+      return triggers().ofDefinition(sql, translations);
+    }
+    List<AnalyzedStatement> all = new ArrayList<>();
+    for (AnalyzedStatement each : translations) {
+      all.add(triggers().of(each));
+    }
+    return all;
   }
 
   TriggeredWrite triggers() {
@@ -149,6 +194,18 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     }
   }
 
+  @Override
+  public List<AnalyzedStatement> refresh(MaterializedView view)
+      throws StatementException, SQLException {
+    // Refuses a query that a program cannot run, or that reads an unpopulated view.
+    translate(view.reading());
+    List<AnalyzedStatement> writes = new ArrayList<>();
+    for (String write : List.of(view.emptying(), view.filling())) {
+      writes.add(new Lowering(compiler).ofStatement(Expansion.parse(write)));
+    }
+    return writes;
+  }
+
   private AnalyzedStatement translateAnew(String sql) throws StatementException, SQLException {
     List<AnalyzedStatement> all;
     try {
@@ -165,7 +222,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
         .discount(all.get(0), bytecode);
   }
 
-  private String refusedIn(AnalyzedStatement statement) throws SQLException {
+  private String refusedIn(AnalyzedStatement statement) throws StatementException, SQLException {
     RowLock lock = statement.lock();
     if (statement.kind() != StatementKind.QUERY && statement.kind() != StatementKind.DML) {
       return StatementShape.of(statement.sql()).word(0);
@@ -176,11 +233,24 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     } else if (statement.waitClause() != null || (lock != null && lock.timeoutMillis() > 0)) {
       return "WAIT";
     }
-    Program program = compiler.sqlite().programs().of(statement.sql());
+    Program program = compiled(statement);
     return program.writesVirtualTable()
             || !compiler.sqlite().virtualTables().named(program.virtualTables()).isEmpty()
         ? "virtual tables"
         : null;
+  }
+
+  /** Fails for a write that could be analysed only without foreign keys ({@link MissingParent}). */
+  private Program compiled(AnalyzedStatement statement) throws StatementException, SQLException {
+    try {
+      return compiler.sqlite().programs().of(statement.sql());
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (failure.isStatementError()) {
+        throw new StatementException(failure.error());
+      }
+      throw e;
+    }
   }
 
   @Override
@@ -199,5 +269,27 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
         .map(SqlNames::lower)
         .filter(name -> !name.startsWith("sqlite_"))
         .collect(Collectors.toSet());
+  }
+
+  @Override
+  public String textOf(String expression) throws StatementException, SQLException {
+    AnalyzedStatement query;
+    try {
+      query = translate("SELECT CAST(" + expression + " AS TEXT)");
+    } catch (StatementException e) {
+      if (e.isGivenUp()) {
+        throw e;
+      }
+      return null;
+    }
+    try (ConstantQueries constants =
+        new ConstantQueries(compiler.connection(), Cancellation.ENDLESS)) {
+      return constants.text(query);
+    }
+  }
+
+  /** Translates SET CONSTRAINTS, or returns null if it has no effect. */
+  AnalyzedStatement setConstraints(SetConstraints command) throws StatementException, SQLException {
+    return new DeferredFiring(compiler.mode().catalog(), this).of(command);
   }
 }

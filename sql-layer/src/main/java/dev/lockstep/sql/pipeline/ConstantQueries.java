@@ -13,6 +13,8 @@ import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.RoleList;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -22,14 +24,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Answers the queries of a DO block whose results follow from the schema. Their translation has the
- * catalog's rows as constants. So they are exactly those that run on an empty database.
+ * catalog's rows as constants. So they are exactly those that run on a database with only the
+ * roles.
  */
 final class ConstantQueries implements AutoCloseable {
   private static final int ROWS_MAX = 10_000;
@@ -41,7 +43,7 @@ final class ConstantQueries implements AutoCloseable {
   /** The names that an empty database knows, but whose values are not constant. */
   private static final Pattern VARYING =
       Pattern.compile(
-          "(?i)(sqlite|pragma)_\\w+|\\w*(random|currval|lastval|uuid_generate)\\w*"
+          "(?i)(sqlite|pragma)_\\w+|\\w*(random|currval|lastval|uuid_generate|uuidv)\\w*"
               + "|current_(date|time|timestamp)");
 
   private final SchemaCopy empty;
@@ -50,8 +52,15 @@ final class ConstantQueries implements AutoCloseable {
 
   ConstantQueries(Connection database, Cancellation cancellation) throws SQLException {
     empty =
-        SchemaCopy.ofOnly(database, List.of())
+        SchemaCopy.ofOnly(database, List.of(AccessTable.CREATE_TABLE))
             .stoppedBy(() -> ++checks > CHECKS_MAX ? 0 : cancellation.nanosLeft());
+  }
+
+  /** Lets the following queries see the roles of a request's next statement, and returns those. */
+  RoleList useRolesOf(ScriptSchema schema) throws SQLException {
+    empty.execute(AccessTable.DELETE_FROM);
+    schema.copyRolesTo(empty.connection());
+    return RoleList.read(empty.connection());
   }
 
   /** Returns null if the statement's result is not constant. */
@@ -66,6 +75,12 @@ final class ConstantQueries implements AutoCloseable {
       }
       throw new StatementException(SqliteCompiler.statementError(e));
     }
+  }
+
+  /** Returns the only value of a query, or null if it is NULL or not constant. */
+  String text(AnalyzedStatement query) throws StatementException, SQLException {
+    Rows answer = answer(query);
+    return answer == null ? null : (String) answer.values().get(0).get(0).stored();
   }
 
   private boolean isConstant(AnalyzedStatement query) throws SQLException {
@@ -97,9 +112,7 @@ final class ConstantQueries implements AutoCloseable {
         for (int i = 0; i < query.columns().size(); i++) {
           Object stored = result.getObject(i + 1);
           ColumnType type = types.isEmpty() ? ColumnType.ANY : types.get(i);
-          // Without its offset, an instant would be read in the session's time zone.
-          boolean isInstant = stored != null && type.variant() == ColumnType.Variant.WITH_ZONE;
-          String sql = VariableType.of(type).typed(literal(isInstant ? stored + "+00" : stored));
+          String sql = VariableType.of(type).constant(stored);
           characters += sql.length();
           if (characters > CHARACTERS_MAX || rows.size() == ROWS_MAX) {
             throw tooMuch();
@@ -110,13 +123,6 @@ final class ConstantQueries implements AutoCloseable {
       }
     }
     return new Rows(query.columns().stream().map(ColumnInfo::label).toList(), rows);
-  }
-
-  private static String literal(Object stored) {
-    if (stored instanceof byte[] bytes) {
-      return "x'" + HexFormat.of().formatHex(bytes) + "'";
-    }
-    return stored instanceof String text ? Words.string(text) : String.valueOf(stored);
   }
 
   private static StatementException tooMuch() {

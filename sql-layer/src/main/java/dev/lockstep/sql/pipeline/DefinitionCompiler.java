@@ -5,6 +5,7 @@ import dev.lockstep.sql.ddl.mode.TypedDefinitions;
 import dev.lockstep.sql.ddl.plan.AlterationPlanner;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
+import dev.lockstep.sql.ddl.plan.DefinitionDifferences;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
 import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
 import dev.lockstep.sql.ddl.plan.IdentityColumn;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.ddl.plan.ParentKeys;
 import dev.lockstep.sql.ddl.plan.Plan;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.ddl.plan.Skeleton;
+import dev.lockstep.sql.ddl.type.DeclaredCollations;
 import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.pipeline.standard.TranslatedStatement;
@@ -66,6 +68,9 @@ final class DefinitionCompiler {
       statement =
           statement.withText(
               DeclaredTypes.withoutDomains(statement, catalog.types()), Dialect.EXTENDED);
+      statement =
+          statement.withText(
+              DeclaredCollations.withStoredClauses(statement, catalog), Dialect.EXTENDED);
       statement = statement.withText(SequenceCalls.translate(statement, catalog), Dialect.EXTENDED);
       return statement.withText(
           DeclaredTypes.withStoredNames(statement, catalog), Dialect.EXTENDED);
@@ -87,6 +92,7 @@ final class DefinitionCompiler {
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
     warnings.addAll(IdentityColumn.warnings(definition, compiler.mode().catalog()));
+    warnings.addAll(DefinitionDifferences.warnings(definition.tree(), compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(
           0, analyzed.get(0).withMode(ModeEffects.ofWarnings(warnings, List.of()), List.of()));
@@ -181,8 +187,11 @@ final class DefinitionCompiler {
       throw e.within(table.query().span()).withoutProbe();
     }
     // Only this form shows what the statement as a whole computes.
-    AnalyzedStatement whole =
-        compileLowered(new SourceText(sql).replace(table.query().span(), query.sql()), sql);
+    String head =
+        table.columns().isEmpty()
+            ? sql.substring(0, table.query().span().start())
+            : sql.substring(0, table.head().name().span().end()) + " AS ";
+    AnalyzedStatement whole = compileLowered(head + query.sql(), sql);
     typing().checkNewName(table.head().name().name());
     if (whole.parameterCount() > 0) {
       throw Refusal.unsupported(
@@ -191,10 +200,19 @@ final class DefinitionCompiler {
       return List.of(whole);
     }
     List<String> parts =
-        typing().fromQuery(sql, table, query.sql(), query.resultTypes(), query.description());
-    return List.of(
-        compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain()),
-        AnalyzedStatement.ofDefinition(parts.get(1), whole.usesSettings()));
+        typing()
+            .fromQuery(
+                sql,
+                table,
+                query.sql(),
+                query.resultTypes(),
+                query.resultCollations(),
+                query.description());
+    AnalyzedStatement create =
+        compiler.compile(StatementShape.of(parts.get(0))).withPlain(whole.plain());
+    return table.withData()
+        ? List.of(create, AnalyzedStatement.ofDefinition(parts.get(1), whole.usesSettings()))
+        : List.of(create);
   }
 
   private AnalyzedStatement compileLowered(String lowered, String written)

@@ -97,4 +97,9 @@ record Expansion(StatementCompiler compiler) implements Translator {
       return null;
     }
   }
+
+  @Override
+  public String textOf(String expression) throws StatementException, SQLException {
+    return new CallCompiler(compiler).textOf(expression);
+  }
 }

@@ -62,9 +62,7 @@ public final class ExplainLockstep {
                   : compiler.analyze(typed);
       AnalyzedStatement statement =
           all.size() == 1
-              ? new CallCompiler(compiler)
-                  .triggers()
-                  .of(all.get(0), !TextAnalysis.isDefinition(typed))
+              ? new CallCompiler(compiler).withTriggers(typed, all.subList(0, 1)).get(0)
               : AnalyzedStatement.ofDefinition(
                   all.stream().map(AnalyzedStatement::sql).collect(Collectors.joining("; ")));
       Tables tables = tables(statement);

@@ -29,7 +29,11 @@ record ExplainPlan(StatementCompiler compiler) {
       }
       PlanRequest request =
           new PlanRequest(
-              clause.analyze(), clause.verbose(), compiler.dialect(), tables(explaining));
+              clause.analyze(),
+              clause.verbose(),
+              clause.format(),
+              compiler.dialect(),
+              tables(explaining));
       return explaining.map(each -> each.withPlanRequest(request));
     } catch (StatementException e) {
       throw e.tracedBack(sql, shape.sql());

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.RowAccess;
 import dev.lockstep.sql.facts.rows.RowAccesses;
@@ -14,6 +14,7 @@ import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.Variant;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.runtime.stored.RoleList;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.util.Optional;
@@ -21,10 +22,15 @@ import java.util.Optional;
 /**
  * A kind of result that the {@link AnalysisCache} holds for a text.
  *
+ * @param scope the options of the sessions for which the result holds, or empty for all sessions
  * @param outlivesSchema whether a result is cached even if it was found under a newer schema than
  *     the cache's
  */
-record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
+record Fact<T>(String name, String scope, boolean outlivesSchema, Weigher<T> weigher) {
+  private Fact(String name, boolean outlivesSchema, Weigher<T> weigher) {
+    this(name, "", outlivesSchema, weigher);
+  }
+
   /** Returns the memory that a result takes, in characters of SQL, or {@link #UNCACHED}. */
   interface Weigher<T> {
     long weigh(String text, T result);
@@ -64,23 +70,28 @@ record Fact<T>(String name, boolean outlivesSchema, Weigher<T> weigher) {
   private static final long INSERT_COPIES = 8;
 
   /** Returns the fact for the translation of a text. */
-  static Fact<Analysis> analysis(ClientDialect dialect) {
-    return new Fact<>("analysis " + dialect, false, (text, analysis) -> weighAnalysis(analysis));
+  static Fact<Analysis> analysis(ClientOptions options) {
+    return new Fact<>(
+        "analysis", options.key(), false, (text, analysis) -> weighAnalysis(analysis));
   }
 
   /** Returns the fact that a text cannot be translated. */
-  static Fact<Boolean> refusal(ClientDialect dialect) {
-    return new Fact<>("refusal " + dialect, false, (text, isRefused) -> weighNote(text, 0));
+  static Fact<Boolean> refusal(ClientOptions options) {
+    return new Fact<>("refusal", options.key(), false, (text, isRefused) -> weighNote(text, 0));
   }
 
   /** Returns the fact for the types of the statement with this 0-based index in its text. */
-  static Fact<DescribedStatement> description(ClientDialect dialect, int number) {
-    return new Fact<>("description " + dialect + number, false, DESCRIPTION);
+  static Fact<DescribedStatement> description(ClientOptions options, int number) {
+    return new Fact<>("description " + number, options.key(), false, DESCRIPTION);
   }
 
-  /** A statement such as CREATE USER may contain a password, so its text is never kept. */
+  /**
+   * A statement such as CREATE USER may contain a password, so its text is never kept. Nor is a
+   * translation that relies on the roles, which change without the schema.
+   */
   private static long weighAnalysis(Analysis analysis) {
-    return analysis.statements().stream().anyMatch(each -> each.access() != null)
+    return analysis.statements().stream()
+            .anyMatch(each -> each.access() != null || RoleList.isGuard(each.sql()))
         ? UNCACHED
         : analysis.statements().stream().mapToLong(Fact::weighColumns).sum();
   }

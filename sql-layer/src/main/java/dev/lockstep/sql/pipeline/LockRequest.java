@@ -5,6 +5,7 @@ import dev.lockstep.sql.lower.AddedQueries;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.LockingClause;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -113,7 +114,7 @@ record LockRequest(
             keys,
             sql.substring(tree.span().start(), itemsEnd),
             fromFirstToken(sql.substring(itemsEnd, sourceEnd)),
-            filter.where() == null ? "" : filter.where().span().in(sql),
+            filter.where() == null ? "" : Candidates.withoutScans(filter.where().span().in(sql)),
             fromFirstToken(sql.substring(filter.span().end(), tree.span().end())),
             null);
     if (keys.isEmpty() || !catalog.compiles(lock.withKeys(Map.of()))) {

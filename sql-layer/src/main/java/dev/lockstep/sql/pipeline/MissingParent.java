@@ -1,6 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -26,16 +26,16 @@ final class MissingParent {
    * Analyses the statement with foreign keys off. Returns null if the error was not caused by a
    * missing parent table.
    */
-  static List<AnalyzedStatement> analyze(
-      StatementShape shape, SqlError error, Connection connection, ClientDialect dialect)
+  static List<AnalyzedStatement> analyze(StatementShape shape, SqlError error, Catalog catalog)
       throws StatementException, SQLException {
+    Connection connection = catalog.connection();
     if (!error.message().startsWith(NO_SUCH_TABLE)
         || !isEnforcedParent(error.message().substring(NO_SUCH_TABLE.length()), connection)) {
       return null;
     }
     try (SchemaCopy copy = SchemaCopy.of(connection)) {
       copy.execute("PRAGMA foreign_keys = OFF");
-      return copy.compiler(dialect).analyze(shape.sql());
+      return copy.compilerLike(catalog).analyze(shape.sql());
     }
   }
 

@@ -2,12 +2,15 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.pipeline.ParameterPlaces.Place;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
+import dev.lockstep.sql.runtime.value.WideDecimal;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * The {@linkplain ParameterPlaces open parameters} of a text. Their bound types are written into
@@ -19,6 +22,13 @@ public final class OpenParameters {
   /** In {@code SET qty = qty + ?}, the conversion to the column's type is exact for these. */
   private static final Set<String> TYPES_THAT_ADAPT =
       Set.of("BOOLEAN", "SMALLINT", "INTEGER", "BIGINT", NUMERIC, "UUID", "BYTEA");
+
+  /**
+   * The casts that are needed only where a value becomes JSON. Elsewhere such a value adapts to its
+   * place, which may know the type better: an ANYARRAY can be an array of an enum.
+   */
+  private static final Map<String, String> CASTS_FOR_JSON =
+      Map.of("JSON", "JSON", "JSONB", "JSONB", "JSON[]", "JSON[]", "ANYARRAY", "TEXT[]");
 
   private final List<Place> places;
   private final int parameterCount;
@@ -38,13 +48,15 @@ public final class OpenParameters {
   }
 
   /**
-   * Casts each open parameter to its bound type. Returns the text itself if there is none.
+   * Casts each open parameter to its bound type. Returns the text itself if there is none. A
+   * decimal that becomes JSON or an element gets the scale of its values, since JSON and arrays
+   * show trailing zeros.
    *
    * @param sql the text for which this object was made
    * @param types the name of each parameter's type, or null for a value without one
    */
-  public String typed(String sql, List<String> types) {
-    return cast(sql, types, index -> NUMERIC);
+  public String typed(String sql, List<String> types, List<Object[]> rows) {
+    return cast(sql, types, rows, place -> place.becomesJson() || place.becomesElement());
   }
 
   /**
@@ -52,7 +64,7 @@ public final class OpenParameters {
    * such a decimal can become a text.
    */
   public String typedWithScales(String sql, List<String> types, List<Object[]> rows) {
-    return cast(sql, types, index -> decimalType(rows, index));
+    return cast(sql, types, rows, place -> true);
   }
 
   /** Whether the cast of an open parameter makes a translation convert a text beside it. */
@@ -66,7 +78,8 @@ public final class OpenParameters {
     return false;
   }
 
-  private String cast(String sql, List<String> types, IntFunction<String> decimalTypes) {
+  private String cast(
+      String sql, List<String> types, List<Object[]> rows, Predicate<Place> needsScale) {
     if (places.isEmpty() || types.size() != parameterCount) {
       return sql;
     }
@@ -74,8 +87,8 @@ public final class OpenParameters {
     int copied = 0;
     for (Place place : places) {
       int index = place.number() - 1;
-      String type = types.get(index);
-      if (type == null || (place.updatesColumn() && TYPES_THAT_ADAPT.contains(type))) {
+      String type = castFor(place, types.get(index));
+      if (type == null) {
         continue;
       }
       text = text == null ? new StringBuilder(sql.length() + 32 * places.size()) : text;
@@ -83,7 +96,7 @@ public final class OpenParameters {
           .append(" CAST(")
           .append(sql, place.token().start(), place.token().end())
           .append(" AS ")
-          .append(type.equals(NUMERIC) ? decimalTypes.apply(index) : type)
+          .append(type.equals(NUMERIC) && needsScale.test(place) ? decimalType(rows, index) : type)
           .append(')');
       copied = place.token().end();
       if (place.resultEnd() > 0) {
@@ -95,19 +108,32 @@ public final class OpenParameters {
     return text == null ? sql : text.append(sql, copied, sql.length()).toString();
   }
 
+  /** Returns the type to which a value of a bound type is cast, or null if it needs no cast. */
+  private static String castFor(Place place, String type) {
+    if (type == null || type.equals(ModeEffects.UNKNOWN_TYPE)) {
+      return null;
+    } else if (CASTS_FOR_JSON.containsKey(type)) {
+      return place.becomesJson() ? CASTS_FOR_JSON.get(type) : null;
+    }
+    return place.updatesColumn() && TYPES_THAT_ADAPT.contains(type) ? null : type;
+  }
+
   private static String decimalType(List<Object[]> rows, int index) {
     int scale = -1;
+    int digits = Decimals.DIGITS_MAX;
     for (Object[] row : rows) {
       if (row[index] instanceof BigDecimal value) {
         int own = Math.max(0, value.scale());
-        if (own > Decimals.DIGITS_MAX || (scale >= 0 && scale != own)) {
+        long needed = Math.max(0, (long) value.precision() - value.scale()) + own;
+        if (needed > WideDecimal.DIGITS_MAX || (scale >= 0 && scale != own)) {
           return NUMERIC;
         }
         scale = own;
+        digits = needed > Decimals.DIGITS_MAX ? WideDecimal.DIGITS_MAX : digits;
       } else if (row[index] != null) {
         return NUMERIC;
       }
     }
-    return "DECIMAL(" + Decimals.DIGITS_MAX + "," + Math.max(0, scale) + ")";
+    return "DECIMAL(" + digits + "," + Math.max(0, scale) + ")";
   }
 }

@@ -34,12 +34,24 @@ final class ParameterPlaces {
    *     and its parentheses; otherwise 0
    * @param updatesColumn whether it stands as in {@code SET qty = qty + ?} or {@code SET qty =
    *     coalesce(?, qty)}
+   * @param becomesJson whether it is a whole argument of a function such as {@code to_jsonb}
+   * @param becomesElement whether it is a whole element of a new array
    */
-  record Place(SqlToken token, int number, int resultEnd, boolean updatesColumn) {}
+  record Place(
+      SqlToken token,
+      int number,
+      int resultEnd,
+      boolean updatesColumn,
+      boolean becomesJson,
+      boolean becomesElement) {}
 
   /** What gives a type to the parameters that are whole items between a pair of parentheses. */
   private enum Items {
     OPEN,
+    /** The items are open, and become JSON. */
+    JSON,
+    /** The items are open, and become elements of an array. */
+    ELEMENTS,
     /** The items are compared with a value, or stored in columns, or passed to a routine. */
     TYPED,
     /** The items are the fields of a row that is compared. A single item is no row. */
@@ -84,7 +96,17 @@ final class ParameterPlaces {
   private static final Set<String> NO_ROUTINES =
       setOf(
           "SELECT DISTINCT RETURNING VALUES ROW FROM WHERE HAVING ON BY AND OR NOT CASE WHEN THEN"
-              + " ELSE BETWEEN IS LIKE ZONE LIMIT OFFSET");
+              + " ELSE BETWEEN IS LIKE ZONE LIMIT OFFSET PG_TYPEOF");
+
+  /** The functions that turn values of any type into JSON. */
+  private static final Set<String> JSON_BUILDERS =
+      setOf(
+          "TO_JSON TO_JSONB ARRAY_TO_JSON JSON_BUILD_ARRAY JSONB_BUILD_ARRAY JSON_BUILD_OBJECT"
+              + " JSONB_BUILD_OBJECT JSON_AGG JSONB_AGG JSON_OBJECT_AGG JSONB_OBJECT_AGG");
+
+  private static final Set<String> ARRAY_BUILDERS = setOf("ARRAY_APPEND ARRAY_PREPEND");
+
+  private static final Set<String> QUANTIFIERS = setOf("ANY ALL SOME");
 
   private final String sql;
   private final List<SqlToken> tokens;
@@ -106,7 +128,14 @@ final class ParameterPlaces {
       } else if (is(i, Type.VARIABLE)) {
         int number = numbers.next(tokens.get(i).unquoted(sql));
         if (number > 0 && (waitClause < 0 || i < waitClause) && !hasType(i)) {
-          open.add(new Place(tokens.get(i), number, resultEnd(i), updatesColumn(i)));
+          open.add(
+              new Place(
+                  tokens.get(i),
+                  number,
+                  resultEnd(i),
+                  updatesColumn(i),
+                  becomesJson(i),
+                  becomesElement(i)));
         }
       } else {
         follow(i);
@@ -127,7 +156,7 @@ final class ParameterPlaces {
     Level level = levels.element();
     String word = at(index);
     if (word.equals("(") || word.equals("[")) {
-      Level inner = new Level(word.equals("(") ? itemsAfter(index - 1) : Items.OPEN);
+      Level inner = new Level(word.equals("(") ? itemsAfter(index - 1) : itemsInBrackets(index));
       inner.beginsNewValue = isAssignment(isName(index - 1) ? index - 2 : index - 1);
       levels.push(inner);
     } else if ((word.equals(")") || word.equals("]")) && levels.size() > 1) {
@@ -151,14 +180,24 @@ final class ParameterPlaces {
     String word = at(index);
     if (word.equals("IN")) {
       return endsSubject(index - 1) ? Items.TYPED : Items.OPEN;
-    } else if (word.equals("ANY") || word.equals("ALL") || word.equals("SOME")) {
+    } else if (QUANTIFIERS.contains(word)) {
       return endsComparison(index - 1) ? Items.TYPED : Items.OPEN;
+    } else if (JSON_BUILDERS.contains(word)) {
+      return Items.JSON;
+    } else if (ARRAY_BUILDERS.contains(word)) {
+      return Items.ELEMENTS;
     } else if (outer.inserts && outer.clause.equals("VALUES")) {
       return Items.TYPED;
     } else if (endsComparison(index) || (outer.items == Items.TYPED && beginsItem(index + 1))) {
       return Items.TYPED_IF_SEVERAL;
     }
     return isRoutine(index) ? Items.TYPED : Items.OPEN;
+  }
+
+  /** In {@code ANY (ARRAY[…])}, the items are only compared. */
+  private Items itemsInBrackets(int open) {
+    boolean isCompared = at(open - 2).equals("(") && QUANTIFIERS.contains(at(open - 3));
+    return at(open - 1).equals("ARRAY") && !isCompared ? Items.ELEMENTS : Items.OPEN;
   }
 
   private boolean isRoutine(int index) {
@@ -175,7 +214,7 @@ final class ParameterPlaces {
     String after = at(index + 1);
     if (after.equals(":") || (after.equals("AS") && at(index - 2).equals("CAST"))) {
       return true;
-    } else if (beginsItem(index) && (after.equals(",") || after.equals(")"))) {
+    } else if (isItem(index)) {
       Items items = levels.element().items;
       return items == Items.TYPED
           || (items == Items.TYPED_IF_SEVERAL && (before.equals(",") || after.equals(",")));
@@ -245,6 +284,20 @@ final class ParameterPlaces {
 
   private boolean beginsItem(int index) {
     return at(index - 1).equals("(") || at(index - 1).equals(",");
+  }
+
+  private boolean isItem(int index) {
+    return beginsItem(index) && (at(index + 1).equals(",") || at(index + 1).equals(")"));
+  }
+
+  private boolean becomesJson(int index) {
+    return levels.element().items == Items.JSON && isItem(index);
+  }
+
+  private boolean becomesElement(int index) {
+    return levels.element().items == Items.ELEMENTS
+        && (beginsItem(index) || at(index - 1).equals("["))
+        && AFTER_OPERANDS.contains(at(index + 1));
   }
 
   private boolean isAssignment(int index) {

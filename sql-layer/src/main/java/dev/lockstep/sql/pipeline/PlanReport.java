@@ -3,7 +3,9 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.pipeline.explain.IndexHints;
+import dev.lockstep.sql.pipeline.explain.PlanDocument;
 import dev.lockstep.sql.pipeline.explain.PlanNames;
+import dev.lockstep.sql.pipeline.explain.PlanNode;
 import dev.lockstep.sql.pipeline.explain.PlanStep;
 import dev.lockstep.sql.pipeline.explain.PlanWords;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -14,26 +16,66 @@ import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.syntax.text.Words;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the answer of EXPLAIN and EXPLAIN ANALYZE, on the connection that would run the query. */
 public final class PlanReport implements AutoCloseable {
   private static final int LINE_CHARACTERS_MAX = 8_192;
   private static final int LINES_MAX = 2_000;
 
+  /** What EXPLAIN ANALYZE has measured. */
+  private record Run(long rows, BigDecimal millis) {}
+
+  /**
+   * All that a report says.
+   *
+   * @param details what VERBOSE adds
+   * @param run null without ANALYZE
+   */
+  private record Findings(
+      List<PlanNode> plan, List<String> details, Run run, List<String> hints, List<String> notes) {
+
+    List<String> lines() {
+      List<String> lines = new ArrayList<>(PlanNode.lines(plan).stream().limit(LINES_MAX).toList());
+      lines.addAll(details);
+      if (run != null) {
+        lines.add("Rows: " + run.rows());
+        lines.add("Execution Time: " + run.millis() + " ms");
+      }
+      hints.forEach(hint -> lines.add("Hint: " + hint));
+      lines.addAll(notes);
+      return lines.stream().map(PlanReport::shortened).toList();
+    }
+
+    Map<String, Object> properties() {
+      Map<String, Object> properties = new LinkedHashMap<>();
+      properties.put("Plan", PlanNode.root(plan).properties());
+      if (run != null) {
+        properties.put("Rows", run.rows());
+        properties.put("Execution Time", run.millis());
+      }
+      properties.put("Hints", hints);
+      properties.put("Notes", Stream.concat(details.stream(), notes.stream()).toList());
+      properties.values().removeIf(List.of()::equals);
+      return properties;
+    }
+  }
+
   private final Connection connection;
   private final String sql;
   private final AnalyzedStatement explaining;
   private final Object[] parameters;
   private final ClientDialect dialect;
-  private final List<String> lines = new ArrayList<>();
 
   /** The schema on which indexes are tried; null until the first trial. */
   private SchemaCopy copy;
@@ -48,7 +90,7 @@ public final class PlanReport implements AutoCloseable {
   }
 
   /**
-   * Plans a statement, runs it if asked to, and returns a query whose rows are the report's lines.
+   * Plans a statement, runs it if asked to, and returns a query whose rows are the report.
    *
    * @param explaining a statement that has a {@link PlanRequest}
    * @param notes lines to add at the end
@@ -65,25 +107,30 @@ public final class PlanReport implements AutoCloseable {
     try (PlanReport report = new PlanReport(reader.connection(), sql, parameters, explaining)) {
       List<PlanStep> steps = PlanStep.of(reader.connection(), sql, parameters);
       PlanNames names = new PlanNames(reader.connection(), request.tables());
-      report.lines.addAll(PlanWords.of(steps, names).stream().limit(LINES_MAX).toList());
+      List<String> details = new ArrayList<>();
       if (request.verbose()) {
         for (RewriteRule rule : new TreeSet<>(explaining.mode().rules())) {
-          report.lines.add("Rule " + rule.label() + ": " + rule.description());
+          details.add("Rule " + rule.label() + ": " + rule.description());
         }
-        report.lines.add("SQL: " + sql);
+        details.add("SQL: " + sql);
       }
-      if (request.runs()) {
-        report.lines.addAll(reader.within(room, List.of(sql), report::run));
-      }
-      for (String hint : new IndexHints(reader.connection(), names, report::planWith).of(steps)) {
-        report.lines.add("Hint: " + hint);
-      }
-      report.lines.addAll(notes);
-      return report.asQuery();
+      Findings findings =
+          new Findings(
+              PlanWords.of(steps, names),
+              details,
+              request.runs() ? reader.within(room, List.of(sql), report::run) : null,
+              new IndexHints(reader.connection(), names, report::planWith).of(steps),
+              notes);
+      return asQuery(
+          switch (request.format()) {
+            case TEXT -> findings.lines();
+            case JSON -> List.of(PlanDocument.json(findings.properties()));
+            case XML -> List.of(PlanDocument.xml(findings.properties()));
+          });
     }
   }
 
-  private List<String> run() throws SQLException {
+  private Run run() throws SQLException {
     try (PreparedStatement query = connection.prepareStatement(sql)) {
       long start = System.nanoTime();
       long rows = 0;
@@ -94,9 +141,7 @@ public final class PlanReport implements AutoCloseable {
       } finally {
         Stepping.reset(query);
       }
-      double millis = (System.nanoTime() - start) / 1e6;
-      return List.of(
-          "Rows: " + rows, String.format(Locale.ROOT, "Execution Time: %.3f ms", millis));
+      return new Run(rows, BigDecimal.valueOf((System.nanoTime() - start) / 1_000, 3));
     }
   }
 
@@ -134,18 +179,19 @@ public final class PlanReport implements AutoCloseable {
         : TextAnalysis.of(original, copy.connection(), copy.compiler(dialect))
             .statements()
             .get(0)
-            .chosenFor(List.<Object[]>of(parameters))
+            .chosenFor(List.<Object[]>of(parameters), /* isStep= */ false)
             .sql()
             .substring(PlanRequest.PREFIX.length());
   }
 
-  private String asQuery() {
-    return lines.stream()
-        .map(
-            line ->
-                line.length() > LINE_CHARACTERS_MAX
-                    ? line.substring(0, LINE_CHARACTERS_MAX) + "…"
-                    : line)
+  private static String shortened(String line) {
+    return line.length() > LINE_CHARACTERS_MAX
+        ? line.substring(0, LINE_CHARACTERS_MAX) + "…"
+        : line;
+  }
+
+  private static String asQuery(List<String> rows) {
+    return rows.stream()
         .map(line -> "(" + Words.string(line) + ")")
         .collect(
             Collectors.joining(

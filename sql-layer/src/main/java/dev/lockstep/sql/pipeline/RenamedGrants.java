@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -8,9 +7,7 @@ import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /**
@@ -43,7 +40,7 @@ record RenamedGrants(String from, String to) {
       throws SQLException {
     if (dialect.isPostgresql()) {
       rename.add(AnalyzedStatement.ofDefinition(copy()));
-    } else if (exist(connection)) {
+    } else if (AccessStatements.hasGrants(from, connection)) {
       String warning =
           "the grants on %s stay with that name; grant them on %s again".formatted(from, to);
       AnalyzedStatement first = rename.get(0);
@@ -57,17 +54,5 @@ record RenamedGrants(String from, String to) {
             + " rights FROM %1$s WHERE kind = 'table' AND object = %s ON CONFLICT DO UPDATE SET"
             + " rights = rights | excluded.rights")
         .formatted(AccessTable.TABLE, Words.string(to), Words.string(from));
-  }
-
-  private boolean exist(Connection connection) throws SQLException {
-    String sql = "SELECT 1 FROM %s WHERE kind = 'table' AND object = %s AND rights";
-    String query = sql.formatted(AccessTable.TABLE, Words.string(from));
-    if (!Catalog.compiles(connection, query)) {
-      return false;
-    }
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(query)) {
-      return row.next();
-    }
   }
 }

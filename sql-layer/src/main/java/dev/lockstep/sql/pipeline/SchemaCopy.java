@@ -1,6 +1,12 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
+import dev.lockstep.sql.legacy.schema.SchemaView;
 import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.CancellationHandler;
@@ -105,12 +111,16 @@ final class SchemaCopy implements AutoCloseable {
     return of(source, "type IN ('table', 'index')", List.of(), false);
   }
 
-  /** Copies only the tables, except one. */
+  /** Copies the other tables, and the types, routines and schemas that their definitions need. */
   static SchemaCopy ofOtherTables(Connection source, String except) throws SQLException {
     return of(
         source,
-        "(type = 'table' OR name GLOB '%s*') AND name <> %s"
-            .formatted(TypeView.PREFIX, Words.string(except)),
+        "(type = 'table' OR name GLOB '%s*' OR name GLOB '%s*' OR name GLOB '%s*') AND name <> %s"
+            .formatted(
+                TypeView.PREFIX,
+                RoutineView.ROUTINE_PREFIX,
+                SchemaView.PREFIX,
+                Words.string(except)),
         List.of(),
         true);
   }
@@ -267,8 +277,20 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   StatementCompiler compiler(ClientDialect dialect) throws SQLException {
+    return compiler(ClientOptions.of(dialect));
+  }
+
+  StatementCompiler compiler(ClientOptions options) throws SQLException {
     list();
-    return new StatementCompiler(connection, dialect);
+    return new StatementCompiler(
+        new SchemaReader().catalog(connection, options), new ModeWarnings());
+  }
+
+  /** Returns a compiler that takes its model from the catalog of the copied database. */
+  StatementCompiler compilerLike(Catalog original) throws SQLException {
+    list();
+    return new StatementCompiler(
+        new Catalog(connection, original.options(), original::schema), new ModeWarnings());
   }
 
   @Override

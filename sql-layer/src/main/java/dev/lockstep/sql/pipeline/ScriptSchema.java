@@ -2,21 +2,27 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
+import dev.lockstep.sql.ddl.source.CatalogChanges;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.routine.fold.DefinitionFolding;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
+import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
+import dev.lockstep.sql.runtime.stored.RoleList;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -25,9 +31,13 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The schema that the next statement of a request will see. DDL is executed on a {@link
@@ -42,6 +52,9 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   /** The DDL that has not run on the copy yet. */
   private final List<AnalyzedStatement> pending = new ArrayList<>();
 
+  /** The changes of users and rights so far. */
+  private final List<AnalyzedStatement> accessChanges = new ArrayList<>();
+
   /** Null until the effect of DDL is needed. */
   private SchemaCopy copy;
 
@@ -55,6 +68,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   private int additions;
 
   private final TextChanges texts;
+  private final CatalogChanges rows;
 
   /** Reads the copy's model. Null until that is needed. */
   private SchemaReader reader;
@@ -65,11 +79,14 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   /** Whether the copy has gained objects since the {@link #model} was read. */
   private boolean hasGrown;
 
-  /** The version of the texts in the {@link #model}. */
-  private int textsVersion;
+  /** The {@link #recordedVersion} of the {@link #model}. */
+  private int modelVersion;
 
   /** The reads of the catalog that replaced compilers of the copy have counted. */
   private int earlierCatalogReads;
+
+  /** The zone that {@link #inZone} has put in place of the session's, or null. */
+  private ZoneId otherZone;
 
   ScriptSchema(Connection connection, StatementCompiler present, Cancellation cancellation) {
     this.connection = connection;
@@ -77,6 +94,16 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     this.cancellation = cancellation;
     this.compiler = present;
     this.texts = new TextChanges(present.mode().catalog());
+    this.rows = new CatalogChanges(present.mode().catalog());
+  }
+
+  @Override
+  public CatalogChanges catalogChanges() {
+    return rows;
+  }
+
+  private int recordedVersion() {
+    return texts.version() + rows.version();
   }
 
   TextChanges texts() {
@@ -101,9 +128,28 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     return new CallCompiler(compiler);
   }
 
-  /** See {@link Catalog#schemaName}. */
-  String name() {
-    return compiler.mode().catalog().schemaName();
+  /** Returns the objects of the present {@link #schema}, as the client's search path shows them. */
+  Namespace namespace() throws StatementException, SQLException {
+    catchUp();
+    return compiler.mode().catalog().namespace();
+  }
+
+  /** Gives an empty table of users the roles that the next statement will see. */
+  void copyRolesTo(Connection other) throws SQLException {
+    RoleList.copy(connection, other);
+    for (AnalyzedStatement change : accessChanges) {
+      try (PreparedStatement statement = other.prepareStatement(change.sql())) {
+        if (change.access().password() != null) {
+          statement.setString(1, "");
+        }
+        statement.execute();
+      } catch (SQLException e) {
+        // The change is about something else than roles, or will itself end the request.
+        if (!SqlErrors.classify(e).isStatementError()) {
+          throw e;
+        }
+      }
+    }
   }
 
   boolean isCopied() {
@@ -131,9 +177,21 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   public void add(List<AnalyzedStatement> translation) {
     additions++;
     statements.addAll(translation);
+    translation.stream().filter(each -> each.access() != null).forEach(accessChanges::add);
     if (translation.get(0).kind() == StatementKind.DDL) {
       pending.addAll(translation);
     }
+  }
+
+  @Override
+  public void addWrites(List<AnalyzedStatement> writes) {
+    additions++;
+    statements.addAll(writes);
+  }
+
+  @Override
+  public void assume(List<AnalyzedStatement> definitions) {
+    pending.addAll(definitions);
   }
 
   @Override
@@ -160,6 +218,9 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     if (cancellation.isOver()) {
       throw Refusal.cancelled();
     }
+    if (otherZone != null) {
+      return compileApart(sql, dialect());
+    }
     catchUp();
     return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
   }
@@ -167,9 +228,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   @Override
   public List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
       throws StatementException, SQLException {
-    if (dialect == present.dialect()) {
-      return compile(definition);
-    }
+    return dialect == dialect() ? compile(definition) : compileApart(definition, dialect);
+  }
+
+  private List<AnalyzedStatement> compileApart(String definition, ClientDialect dialect)
+      throws StatementException, SQLException {
     try {
       return newCompiler(dialect).analyze(definition);
     } catch (StatementException e) {
@@ -178,30 +241,64 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   }
 
   @Override
-  public AnalyzedStatement compileWithoutTriggers(String update)
+  public AnalyzedStatement compileWithoutTriggers(String write)
       throws StatementException, SQLException {
     schema();
-    return compiler.compileOrRefuse(StatementShape.of(new Expansion(compiler).lower(update)));
+    return compiler.compileOrRefuse(StatementShape.of(new Expansion(compiler).lower(write)));
   }
 
   @Override
-  public String compileAnew(String table, String createTable)
+  public String compileAnew(String table, String createTable, ClientDialect dialect)
       throws StatementException, SQLException {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
-      return others.compiler(present.dialect()).analyze(createTable).get(0).sql();
+      return others.compiler(options(dialect)).analyze(createTable).get(0).sql();
+    }
+  }
+
+  @Override
+  public ZoneId zone() {
+    return Objects.requireNonNullElse(options(dialect()).definingZone(), ZoneOffset.UTC);
+  }
+
+  @Override
+  public <T> T inZone(ZoneId zone, Work<T> work) throws StatementException, SQLException {
+    ZoneId before = otherZone;
+    if (!zone.equals(zone())) {
+      otherZone = zone;
+    }
+    try {
+      return work.run();
+    } finally {
+      otherZone = before;
     }
   }
 
   @Override
   public List<String> functionsIn(String definition) throws StatementException, SQLException {
     schema();
-    return new FunctionFolding(compiler.mode().catalog(), new Expansion(compiler))
-        .calledBy(definition);
+    Catalog catalog = compiler.mode().catalog();
+    String sql = RoutineCall.withPositionalArguments(definition, catalog.routines());
+    DefinitionFolding table =
+        new DefinitionFolding(Expansion.parse(sql), catalog, new Expansion(compiler));
+    return table.fold().equals(sql)
+        ? new FunctionFolding(catalog, new Expansion(compiler)).calledBy(definition)
+        : table.called();
   }
 
   @Override
   public ClientDialect dialect() {
     return present.dialect();
+  }
+
+  private ClientOptions options() {
+    return present.mode().catalog().options();
+  }
+
+  private ClientOptions options(ClientDialect dialect) {
+    ClientOptions options = options().with(dialect.inUpgrade(dialect().isInUpgrade()));
+    return otherZone == null
+        ? options
+        : options.with(otherZone.equals(ZoneOffset.UTC) ? null : otherZone);
   }
 
   /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
@@ -217,7 +314,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   /** Returns a catalog of the present {@link #model}. */
   Catalog catalog(ClientDialect dialect) throws StatementException, SQLException {
     Schema now = model();
-    return new Catalog(schema(), dialect, () -> now);
+    return new Catalog(schema(), options(dialect), () -> now);
   }
 
   @Override
@@ -227,17 +324,17 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   }
 
   private Schema modelOfCopy() throws SQLException {
-    if (model == null || hasGrown || textsVersion != texts.version()) {
+    if (model == null || hasGrown || modelVersion != recordedVersion()) {
       if (reader == null) {
         reader = new SchemaReader(present.mode().catalog().schema());
       }
       copy.list();
       model =
           model == null
-              ? reader.read(copy.connection(), texts.finder())
-              : reader.readAdded(copy.connection(), texts.finder());
+              ? reader.read(copy.connection(), rows.rows(), texts.finder())
+              : reader.readAdded(copy.connection(), rows.rows(), texts.finder());
       hasGrown = false;
-      textsVersion = texts.version();
+      modelVersion = recordedVersion();
     }
     return model;
   }
@@ -245,8 +342,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   private StatementCompiler compilerOfCopy() throws SQLException {
     copy.list();
     return new StatementCompiler(
-        new Catalog(copy.connection(), present.dialect(), this::modelOfCopy),
-        present.mode().warnings());
+        new Catalog(copy.connection(), options(), this::modelOfCopy), present.mode().warnings());
   }
 
   /** Returns a table of the present {@link #schema} or null, often without building the schema. */

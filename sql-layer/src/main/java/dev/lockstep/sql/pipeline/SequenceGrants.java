@@ -5,10 +5,13 @@ import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceCatalog;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.AccessTable;
+import dev.lockstep.sql.runtime.stored.DefaultPrivileges;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.AccessCommand;
@@ -24,7 +27,7 @@ import java.util.StringJoiner;
  * Translates GRANT and REVOKE on sequences, and default privileges. A sequence is a table, so its
  * rights are stored like a table's. USAGE allows only {@code nextval()}.
  */
-record SequenceGrants(Catalog catalog) {
+record SequenceGrants(Catalog catalog, GrantScope scope) {
 
   AnalyzedStatement of(AccessCommand.SequenceRights command)
       throws StatementException, SQLException {
@@ -32,7 +35,9 @@ record SequenceGrants(Catalog catalog) {
     List<String> names = command.sequences().isEmpty() ? stored(all) : new ArrayList<>();
     for (ObjectName name : command.sequences()) {
       Sequence sequence = all.find(name.name());
-      if (sequence == null) {
+      if (!command.grants() && AccessStatements.isDroppedWithGrants(name, catalog)) {
+        names.add(SqlNames.lower(name.name()));
+      } else if (sequence == null) {
         throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such sequence: " + name.name());
       } else if (!sequence.isCounter()) {
         names.add(SqlNames.lower(sequence.name()));
@@ -54,9 +59,9 @@ record SequenceGrants(Catalog catalog) {
       sql =
           AccessStatements.revoke(
               grantees,
-              "iif(kind = 'database', %s, %s)".formatted(Privilege.USAGE.bit() & rights, rights),
-              "(kind = 'database' OR (kind = 'table' AND object IN (%s)))"
-                  .formatted(AccessStatements.literals(names)));
+              "iif(kind = 'table', %s, %s)".formatted(rights, Privilege.USAGE.bit() & rights),
+              "(%s OR (kind = 'table' AND object IN (%s)))"
+                  .formatted(scope.rowsOnAll(), AccessStatements.literals(names)));
     } else {
       sql = AccessStatements.revokeOnTables(grantees, names, rights);
     }
@@ -71,25 +76,61 @@ record SequenceGrants(Catalog catalog) {
     return Privilege.UPDATE.in(rights) ? rights | Privilege.USAGE.bit() : rights;
   }
 
-  private static List<String> stored(SequenceCatalog all) {
+  private List<String> stored(SequenceCatalog all) {
     return all.all().stream()
-        .filter(each -> !each.isCounter())
+        .filter(each -> !each.isCounter() && scope.contains(each.name()))
         .map(each -> SqlNames.lower(each.name()))
         .toList();
   }
 
+  /** Records default privileges, which replicas then grant on each new object. */
+  AnalyzedStatement of(AccessCommand.DefaultRights command)
+      throws StatementException, SQLException {
+    if (!catalog.convertsValues() || catalog.dialect().isInUpgrade()) {
+      return asRightsOnAll(command);
+    }
+    String kind =
+        command.onSequences() ? DefaultPrivileges.ON_SEQUENCES : DefaultPrivileges.ON_TABLES;
+    String schema = scope.isNamed() ? scope.schema() : "";
+    int rights =
+        command.onSequences()
+            ? mask(command.privileges())
+            : AccessStatements.mask(command.privileges(), Privilege.ALL_ON_TABLES);
+    List<String> grantees = command.grantees();
+    String sql =
+        command.grants()
+            ? AccessStatements.grant(grantees, kind, List.of(schema), rights)
+            : AccessStatements.revoke(
+                grantees,
+                String.valueOf(rights),
+                "kind = '%s' AND object = %s".formatted(kind, Words.string(schema)));
+    String what =
+        Privilege.describe(rights)
+            + (command.onSequences() ? " ON NEW SEQUENCES" : " ON NEW TABLES")
+            + (scope.isNamed() ? " IN SCHEMA " + schema : "");
+    return AnalyzedStatement.changingAccess(
+        sql + " " + FormatGate.mark(FirstFormat.DEFAULT_PRIVILEGES, "ALTER DEFAULT PRIVILEGES"),
+        AccessStatements.change(command.grants(), what, grantees).onObjects());
+  }
+
   /**
-   * Rights on future objects can only be kept as rights on all. So the statement fails unless each
-   * grantee has them on the present objects already.
+   * Without the stored catalog, rights on future objects can only be kept as rights on all. So the
+   * statement fails unless each grantee has them on the present objects already.
    */
-  AnalyzedStatement of(AccessCommand.DefaultRights command) throws SQLException {
+  private AnalyzedStatement asRightsOnAll(AccessCommand.DefaultRights command)
+      throws StatementException, SQLException {
+    if (!command.grants()) {
+      throw Refusal.unsupported(
+          "default privileges cannot be revoked here; use REVOKE … ON ALL TABLES, which includes"
+              + " future tables");
+    }
     List<String> present = stored(catalog.sequences());
     int rights = mask(command.privileges()) & Privilege.USAGE.bit();
     if (!command.onSequences()) {
       present = tables();
       rights = AccessStatements.mask(command.privileges(), Privilege.ALL_ON_TABLES);
     }
-    String all = command.onSequences() ? "ALL SEQUENCES" : "ALL TABLES";
+    String all = (command.onSequences() ? "ALL SEQUENCES" : "ALL TABLES") + scope.clause();
     String error =
         new InvalidValueException(
                 SqlState.NOT_SUPPORTED.code(),
@@ -102,12 +143,16 @@ record SequenceGrants(Catalog catalog) {
           "FROM %s WHERE grantee = %s AND rights & %s = %3$s"
               .formatted(AccessTable.TABLE, Words.string(grantee), rights);
       String isAllowed =
-          ("EXISTS (SELECT 1 %s AND kind = 'database')"
+          ("EXISTS (SELECT 1 %s AND %4$s)"
                   + " OR %s = (SELECT count(*) %1$s AND kind = 'table' AND object IN (%s))")
-              .formatted(held, present.size(), AccessStatements.literals(present));
+              .formatted(
+                  held, present.size(), AccessStatements.literals(present), scope.rowsOnAll());
       rows.add(
           AccessStatements.row(
-              grantee, "database", "''", "iif(%s, %s, %s)".formatted(isAllowed, rights, error)));
+              grantee,
+              scope.kind(),
+              Words.string(scope.object()),
+              "iif(%s, %s, %s)".formatted(isAllowed, rights, error)));
     }
     return AnalyzedStatement.changingAccess(
         AccessStatements.adding(rows.toString()),
@@ -119,7 +164,7 @@ record SequenceGrants(Catalog catalog) {
     return catalog.schema().stored("table", "view").stream()
         .filter(each -> !SequenceUpdate.isSequence(each.sql()))
         .map(each -> SqlNames.lower(each.name()))
-        .filter(name -> !name.startsWith("lockstep_"))
+        .filter(name -> !name.startsWith("lockstep_") && scope.contains(name))
         .toList();
   }
 }

@@ -37,6 +37,7 @@ import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.function.LockFunction;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqliteText;
@@ -62,6 +63,10 @@ public final class SqliteCompiler {
   private final Schema.Source schema;
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> feedRoots = new HashSet<>();
+
+  /** The roots of feeds and of the queues of indexes' builds, which TEMP triggers fill. */
+  private final Set<Integer> filledRoots = new HashSet<>();
+
   private final Set<Integer> statisticsRoots = new HashSet<>();
   private final RecentPrograms programs;
   private final BodyTranslations bodies = new BodyTranslations();
@@ -92,6 +97,9 @@ public final class SqliteCompiler {
         String table = rows.getString(2);
         if (Feed.isStorage(table)) {
           feedRoots.add(rows.getInt(1));
+        }
+        if (InternalTables.isFilledByTriggers(table)) {
+          filledRoots.add(rows.getInt(1));
         } else if (table.startsWith(InternalTables.PREFIX)) {
           internalRoots.add(rows.getInt(1));
         } else if (table.startsWith("sqlite_stat")) {
@@ -307,7 +315,8 @@ public final class SqliteCompiler {
     if (program.usesTemp() && !shape.word(0).equals("ALTER") && !shape.word(0).equals("DROP")) {
       throw TextRules.temporary();
     }
-    if (program.touches(internalRoots) || (program.touches(feedRoots) && namesFeedStorage(shape))) {
+    if (program.touches(internalRoots)
+        || (program.touches(filledRoots) && namesFilledTable(shape))) {
       throw TextRules.internal();
     }
     ReturningRules.check(shape, program, feedRoots, virtualTables, connection);
@@ -336,7 +345,7 @@ public final class SqliteCompiler {
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
     NodeValues read =
         FunctionRules.check(
-            program, virtualTables, locks || stores(shape, program), !feedRoots.isEmpty());
+            program, virtualTables, locks || stores(shape, program), !filledRoots.isEmpty());
     // Only read-only statements are marked as reading values that differ between nodes. In a write,
     // such reads may be SQLite's own: ALTER and DROP read root page numbers, for example.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
@@ -384,7 +393,7 @@ public final class SqliteCompiler {
     checkConflictResolution(program);
     checkColumnNames(shape, program);
     NodeValues read =
-        FunctionRules.check(program, virtualTables, stores(shape, program), !feedRoots.isEmpty());
+        FunctionRules.check(program, virtualTables, stores(shape, program), !filledRoots.isEmpty());
     if (read != NodeValues.NONE && read != NodeValues.RANK) {
       throw Refusal.unsupported(
           "the schema has changed, and the query now reads values that differ between nodes");
@@ -424,12 +433,14 @@ public final class SqliteCompiler {
   }
 
   /**
-   * Whether the statement mentions an internal table that stores a change feed. String literals
-   * count too, because SQLite accepts a string as a table name.
+   * Whether the statement mentions an internal table that TEMP triggers fill. String literals count
+   * too, because SQLite accepts a string as a table name.
    */
-  private static boolean namesFeedStorage(StatementShape shape) {
+  private static boolean namesFilledTable(StatementShape translated) {
+    StatementShape shape = StatementShape.of(Candidates.without(translated.sql()));
     return shape.tokens().stream()
-        .anyMatch(token -> Feed.isStorage(SqlNames.lower(token.unquoted(shape.sql()))));
+        .map(token -> SqlNames.lower(token.unquoted(shape.sql())))
+        .anyMatch(InternalTables::isFilledByTriggers);
   }
 
   /**

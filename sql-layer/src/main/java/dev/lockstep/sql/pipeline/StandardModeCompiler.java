@@ -1,18 +1,26 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.bind.describe.Descriptions;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
 import dev.lockstep.sql.ddl.plan.NextValues;
+import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
+import dev.lockstep.sql.routine.fold.DefinitionFolding;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
+import dev.lockstep.sql.routine.fold.LateDefaults;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.FurtherSchemas;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.SQLException;
 import java.util.List;
@@ -99,7 +107,11 @@ final class StandardModeCompiler {
     ParsedStatement statement = written;
     try {
       Expansion expansion = new Expansion(compiler);
-      FunctionFolding functions = new FunctionFolding(compiler.mode().catalog(), expansion);
+      Catalog catalog = compiler.mode().catalog();
+      statement =
+          expansion.next(statement, new DefinitionFolding(statement, catalog, expansion).fold());
+      statement = expansion.next(statement, LateDefaults.writtenInto(statement, catalog));
+      FunctionFolding functions = new FunctionFolding(catalog, expansion);
       statement = expansion.next(statement, functions.fold(statement));
       statement = expansion.of(statement);
 
@@ -110,12 +122,26 @@ final class StandardModeCompiler {
           UtcDefinitions.addWarnings(
               new Lowering(compiler).ofStatement(statement), statement.tree(), compiler);
       AnalyzedStatement folded = withTriggers(written.tree(), lowered);
+      checkMaterializedViews(folded);
       return List.of(
           functions.hasFolded() || !folded.sql().equals(lowered.sql())
               ? folded.withCallerView(functions.callerView(written, lowered.sql()))
               : folded);
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
+    }
+  }
+
+  /** Only the bytecode shows all tables, including those behind views and SQLite's triggers. */
+  private void checkMaterializedViews(AnalyzedStatement statement)
+      throws StatementException, SQLException {
+    Schema schema = compiler.mode().catalog().schema();
+    if (!schema.materializedViews().isEmpty() && statement.kind() != StatementKind.EXPLAIN) {
+      Program program = compiler.sqlite().programs().of(statement.sql());
+      MaterializedViewRules.checkUse(
+          TableNames.of(compiler.connection(), program.readRoots(), List.of()),
+          TableNames.of(compiler.connection(), program.writtenRoots(), List.of()),
+          schema);
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.MigratedTables;
@@ -16,12 +19,14 @@ import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.runtime.stored.RoleList;
 import dev.lockstep.sql.runtime.system.SystemTable;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -33,47 +38,41 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Determines what statements do, and refuses statements that cannot be replicated. Each statement
  * is compiled with EXPLAIN on a read-only connection to the database file, and the resulting SQLite
- * bytecode is inspected. Results are cached by schema version, dialect and SQL string.
+ * bytecode is inspected. Results are cached by schema version, client options and SQL string.
  *
  * <p>Safe for use by any number of threads.
  */
 public final class StatementAnalyzer implements AutoCloseable {
-  /** What the analyzers of all dialects have in common. */
+  /** What the analyzers of all clients have in common. */
   private static final class Shared {
     final AnalysisPool pool = new AnalysisPool();
-    final Map<ClientDialect, StatementAnalyzer> analyzers = new EnumMap<>(ClientDialect.class);
     volatile AnalysisCache cache;
   }
 
   private final Shared shared;
   private final AnalysisPool pool;
-  private final ClientDialect dialect;
+  private final ClientOptions options;
   private final Fact<Analysis> translation;
   private final Fact<Boolean> refusal;
 
-  private StatementAnalyzer(Shared shared, ClientDialect dialect) {
+  private StatementAnalyzer(Shared shared, ClientOptions options) {
     this.shared = shared;
     this.pool = shared.pool;
-    this.dialect = dialect;
-    this.translation = Fact.analysis(dialect);
-    this.refusal = Fact.refusal(dialect);
+    this.options = options;
+    this.translation = Fact.analysis(options);
+    this.refusal = Fact.refusal(options);
   }
 
   /** Opens read-only connections to the file, which must exist and be in WAL mode. */
   public static StatementAnalyzer open(Path file) throws SQLException {
-    Shared shared = new Shared();
-    for (ClientDialect dialect : ClientDialect.values()) {
-      shared.analyzers.put(dialect, new StatementAnalyzer(shared, dialect));
-    }
-    StatementAnalyzer analyzer = shared.analyzers.get(ClientDialect.LOCKSTEP);
+    StatementAnalyzer analyzer =
+        new StatementAnalyzer(new Shared(), ClientOptions.of(ClientDialect.LOCKSTEP));
     analyzer.connect(file);
     return analyzer;
   }
@@ -83,7 +82,12 @@ public final class StatementAnalyzer implements AutoCloseable {
    * its lifetime with this one. Facts about translated SQL are the same in all dialects.
    */
   public StatementAnalyzer in(ClientDialect other) {
-    return shared.analyzers.get(other);
+    return in(ClientOptions.of(other));
+  }
+
+  /** Like {@link #in(ClientDialect)}, for a session with any options. */
+  public StatementAnalyzer in(ClientOptions other) {
+    return new StatementAnalyzer(shared, other);
   }
 
   private void connect(Path file) throws SQLException {
@@ -159,7 +163,7 @@ public final class StatementAnalyzer implements AutoCloseable {
             translation,
             sql,
             cancellation,
-            connection -> connection.analyze(sql, dialect))
+            connection -> connection.analyze(sql, options))
         .result();
   }
 
@@ -173,7 +177,7 @@ public final class StatementAnalyzer implements AutoCloseable {
       return List.of(analyze(texts.get(0), cancellation));
     }
     int length = texts.stream().mapToInt(String::length).sum();
-    return read(length, cancellation, connection -> connection.analyzeBatch(texts, dialect))
+    return read(length, cancellation, connection -> connection.analyzeBatch(texts, options))
         .result();
   }
 
@@ -306,19 +310,26 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns and caches the key ranges that a statement reads and changes. May block on disk I/O.
+   * Returns and caches the key ranges that a statement reads and changes. They hold for {@link
+   * #schemaVersion}, or for a later version that is already in the file. May block on disk I/O.
    *
    * @param sql one statement, as it stands in the log
-   * @return {@link StatementRanges#OPAQUE} also if it does not compile, or the schema is changing
+   * @return {@link StatementRanges#OPAQUE} also if it does not compile, or the analyzer is
+   *     overloaded
    * @throws SQLException a fault of this node
    */
   public StatementRanges ranges(String sql) throws SQLException {
-    return findOrElse(
-        shared.cache,
-        Fact.RANGES,
-        sql,
-        connection -> connection.ranges(sql),
-        StatementRanges.OPAQUE);
+    AnalysisCache present = shared.cache;
+    Task<StatementRanges> task = connection -> connection.ranges(sql);
+    StatementRanges unknown = StatementRanges.OPAQUE;
+    try {
+      Versioned<StatementRanges> found =
+          find(present, Fact.RANGES, sql, Cancellation.ENDLESS, task.orIfInvalid(unknown));
+      // The connections see an older version only if a snapshot has just replaced their file.
+      return found.schemaVersion() >= present.schemaVersion() ? found.result() : unknown;
+    } catch (StatementException tooMuchToAnalyse) {
+      return unknown;
+    }
   }
 
   /** Returns the tables that a statement uses if cached, or null. Does not block. */
@@ -428,6 +439,18 @@ public final class StatementAnalyzer implements AutoCloseable {
     return analyzeBatchOn(writer.connection(), List.of(sql)).get(0);
   }
 
+  /** Answers a routine's question about the committed schema. May block on disk I/O. */
+  public <T> T lookUp(StepClient.Lookup<T> lookup) throws StatementException, SQLException {
+    return read(0, Cancellation.ENDLESS, connection -> connection.lookUp(lookup, options)).result();
+  }
+
+  /** Like {@link #lookUp}, with the schema that the writer sees. The caller must have it alone. */
+  public <T> T lookUpWith(SqliteWriter writer, StepClient.Lookup<T> lookup)
+      throws StatementException, SQLException {
+    StatementCompiler compiler = compilerOn(writer.connection());
+    return lookup.in(compiler.mode().catalog(), new CallCompiler(compiler));
+  }
+
   /**
    * Like {@link #analyzeBatch}, but uncached and with the schema that a connection sees. The caller
    * must have exclusive use of the connection.
@@ -441,12 +464,17 @@ public final class StatementAnalyzer implements AutoCloseable {
     // Attached system tables would pass for the user's tables.
     try (SchemaCopy copy = SchemaCopy.of(connection)) {
       copy.list();
-      return analyzeBatchOn(copy.connection(), texts);
+      RoleList.copy(connection, copy.connection());
+      Schema schema = pool.schemas.read(connection);
+      StatementCompiler compiler =
+          new StatementCompiler(
+              new Catalog(copy.connection(), options, () -> schema), pool.warnings);
+      return TextAnalysis.ofBatch(texts, copy.connection(), compiler, Cancellation.ENDLESS);
     }
   }
 
   private StatementCompiler compilerOn(Connection connection) throws SQLException {
-    return new StatementCompiler(pool.schemas.catalog(connection, dialect), pool.warnings);
+    return new StatementCompiler(pool.schemas.catalog(connection, options), pool.warnings);
   }
 
   private static boolean hasSystemTables(Connection connection) throws SQLException {
@@ -519,10 +547,10 @@ public final class StatementAnalyzer implements AutoCloseable {
       throws StatementException, SQLException {
     return find(
             shared.cache,
-            Fact.description(dialect, number),
+            Fact.description(options, number),
             sql,
             cancellation,
-            connection -> connection.describe(sql, number, dialect))
+            connection -> connection.describe(sql, number, options))
         .result();
   }
 

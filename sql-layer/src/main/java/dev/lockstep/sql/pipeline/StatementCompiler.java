@@ -2,6 +2,7 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
@@ -38,7 +39,11 @@ public final class StatementCompiler {
   private boolean hasSystem;
 
   public StatementCompiler(Connection connection, ClientDialect dialect) throws SQLException {
-    this(new SchemaReader().catalog(connection, dialect), new ModeWarnings());
+    this(connection, ClientOptions.of(dialect));
+  }
+
+  public StatementCompiler(Connection connection, ClientOptions options) throws SQLException {
+    this(new SchemaReader().catalog(connection, options), new ModeWarnings());
   }
 
   StatementCompiler(Catalog catalog, ModeWarnings warnings) throws SQLException {
@@ -141,10 +146,10 @@ public final class StatementCompiler {
     if (hasSystem) {
       throw failure.withoutProbe();
     } else if (SystemStatements.isMeantBy(failure.error())) {
-      return List.of(SystemStatements.analyze(connection, shape, dialect()));
+      return List.of(SystemStatements.analyze(mode.catalog(), shape));
     }
     List<AnalyzedStatement> withoutKeys =
-        MissingParent.analyze(shape, failure.error(), connection, dialect());
+        MissingParent.analyze(shape, failure.error(), mode.catalog());
     if (withoutKeys == null) {
       throw failure;
     }
@@ -160,7 +165,9 @@ public final class StatementCompiler {
 
   /** Compiles a text in SQLite's dialect. SQLite's errors are thrown as they are. */
   AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
-    return hasSystem ? SystemStatements.compile(shape, sqlite, connection) : sqlite.compile(shape);
+    return hasSystem
+        ? SystemStatements.compile(shape, sqlite, mode.catalog())
+        : sqlite.compile(shape);
   }
 
   /** Like {@link #compile}, but gives SQLite's errors their place and advice. */

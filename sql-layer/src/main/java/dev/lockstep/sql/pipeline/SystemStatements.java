@@ -1,9 +1,12 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlError;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -11,14 +14,15 @@ import dev.lockstep.sql.runtime.system.CancelFunction;
 import dev.lockstep.sql.runtime.system.SystemRead;
 import dev.lockstep.sql.runtime.system.SystemSchema;
 import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -51,34 +55,53 @@ final class SystemStatements {
   /**
    * Analyses a statement that uses system tables.
    *
-   * @param connection supplies the database's schema and is not modified
    * @throws StatementException if the statement is invalid or writes
    */
-  static AnalyzedStatement analyze(
-      Connection connection, StatementShape shape, ClientDialect dialect)
+  static AnalyzedStatement analyze(Catalog catalog, StatementShape shape)
       throws StatementException, SQLException {
-    try (SchemaCopy copy = SchemaCopy.of(connection)) {
+    try (SchemaCopy copy = SchemaCopy.of(catalog.connection())) {
       SystemSchema.attach(copy.connection(), null);
-      return copy.compiler(dialect).analyzeWithSystem(shape);
+      return copy.compilerLike(catalog).analyzeWithSystem(shape);
     }
   }
 
   /** Compiles a text in SQLite's dialect, on a connection that has the system tables. */
-  static AnalyzedStatement compile(
-      StatementShape shape, SqliteCompiler sqlite, Connection connection)
+  static AnalyzedStatement compile(StatementShape shape, SqliteCompiler sqlite, Catalog catalog)
       throws StatementException, SQLException {
     if (shape.kind() == StatementKind.EXPLAIN) {
       return sqlite.compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
     }
     sqlite.checkSize(shape);
-    Program program = Program.explain(connection, shape.sql());
+    Program program = Program.explain(catalog.connection(), shape.sql());
     check(shape.kind(), program);
     AnalyzedStatement analyzed = sqlite.compile(shape);
     if (analyzed.writes()) {
       throw stored();
     }
     List<String> virtual = sqlite.virtualTables().named(program.virtualTables());
-    return analyzed.withSystemRead(read(shape, program, connection, virtual));
+    SystemRead read = read(shape, program, catalog, virtual);
+    List<ColumnInfo> columns = new ArrayList<>();
+    for (ColumnInfo column : analyzed.columns()) {
+      String table = sourceOf(column.table(), read, catalog);
+      columns.add(new ColumnInfo(column.label(), table, column.declaredType()));
+    }
+    return analyzed.withMode(analyzed.mode(), columns).withSystemRead(read);
+  }
+
+  /**
+   * Returns the table that clients are told a result column comes from. SQLite names it without its
+   * schema, so a tool would save an edit of {@code lockstep.users} in the user's table {@code
+   * users}. The name is empty where the two cannot be told apart.
+   */
+  private static String sourceOf(String table, SystemRead read, Catalog catalog)
+      throws SQLException {
+    if (read.tables().stream().noneMatch(each -> each.sqlName().equals(table))) {
+      return table;
+    } else if (catalog.options().realSchemas() && catalog.convertsValues()) {
+      boolean readsBoth = read.content().stream().anyMatch(each -> SqlNames.same(each, table));
+      return readsBoth ? "" : new QualifiedName(SystemTable.SCHEMA, table).stored();
+    }
+    return catalog.schema().relation(table) == null ? table : "";
   }
 
   /**
@@ -110,16 +133,17 @@ final class SystemStatements {
   /**
    * Returns the system tables and ordinary tables that a query reads.
    *
-   * @param connection the connection on which the query was compiled
+   * @param catalog has the connection on which the query was compiled
    * @param virtual the names of the virtual tables that the query reads
    */
   private static SystemRead read(
-      StatementShape shape, Program program, Connection connection, List<String> virtual)
+      StatementShape shape, Program program, Catalog catalog, List<String> virtual)
       throws SQLException {
+    Connection connection = catalog.connection();
     return new SystemRead(
         tables(connection, program.attachedRoots()),
         TableNames.of(connection, program.roots(), virtual),
-        shadowed(shape, connection),
+        shadowed(shape, catalog.schema()),
         program.calls(CancelFunction.CANCEL)
             || program.calls(CancelFunction.TERMINATE)
             || AccessSchema.revealsFilePath(connection, program)
@@ -129,20 +153,14 @@ final class SystemStatements {
                     .containsAll(program.virtualTables())));
   }
 
-  private static Set<SystemTable> shadowed(StatementShape shape, Connection connection)
-      throws SQLException {
+  private static Set<SystemTable> shadowed(StatementShape shape, Schema schema) {
     Set<SystemTable> shadowed = EnumSet.noneOf(SystemTable.class);
-    try (PreparedStatement lookup =
-        connection.prepareStatement(
-            "SELECT 1 FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE"
-                + " NOCASE")) {
-      for (SystemTable table : SystemTable.values()) {
-        lookup.setString(1, table.sqlName());
-        try (ResultSet row = lookup.executeQuery()) {
-          if (row.next() && hasUnqualified(shape, table.sqlName())) {
-            shadowed.add(table);
-          }
-        }
+    for (SystemTable table : SystemTable.values()) {
+      SchemaObject namesake = schema.relation(table.sqlName());
+      if (namesake != null
+          && !namesake.stored().type().equals("index")
+          && hasUnqualified(shape, table.sqlName())) {
+        shadowed.add(table);
       }
     }
     return shadowed;

@@ -2,6 +2,8 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.handler.Dispatcher;
+import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
+import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.ddl.source.SchemaQuery;
@@ -9,24 +11,28 @@ import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.temporary.TemporarySchema;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.block.Script;
+import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import dev.lockstep.sql.syntax.DefaultSchema;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.SelectBy;
 import dev.lockstep.sql.syntax.SelectInto;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
+import dev.lockstep.sql.syntax.routine.SetConstraints;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.StatementKind;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,6 +41,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Analyses statements in order. Each DDL statement is executed on a copy of the schema, so that the
@@ -46,9 +53,9 @@ public final class TextAnalysis implements AutoCloseable {
 
   /** Recognises DDL without cutting every statement into tokens once more. */
   private static final Pattern DEFINITION =
-      Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE");
+      Pattern.compile("(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE|REFRESH");
 
-  /** The translation of one statement, and the updates of the written texts that follow it. */
+  /** The translation of one statement, and the updates of the catalog that follow it. */
   record Piece(List<AnalyzedStatement> statements, List<String> textUpdates) {}
 
   private final Connection connection;
@@ -164,6 +171,10 @@ public final class TextAnalysis implements AutoCloseable {
                 ? List.of(piece(piece, endsRequest))
                 : UnrolledBlock.of(block, this, cancellation);
         for (Piece each : translated) {
+          if ((block != null || !endsRequest)
+              && each.statements().stream().anyMatch(AnalyzedStatement::needsSteps)) {
+            throw Stepwise.needed();
+          }
           statements.addAll(each.statements());
           if (!each.textUpdates().isEmpty()) {
             textUpdates.put(statements.size() - 1, each.textUpdates());
@@ -191,21 +202,48 @@ public final class TextAnalysis implements AutoCloseable {
 
   /** Translates the next statement, which is {@link #normalized}. */
   Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
-    RenamedGrants grants = RenamedGrants.of(sql, schema);
-    List<AnalyzedStatement> statements = new ArrayList<>();
-    for (AnalyzedStatement each : temporary.translate(sql, plain -> next(plain, isLast))) {
-      statements.add(
-          each.kind() == StatementKind.DML
-              ? schema.calls().triggers().of(each, /* fires= */ !isDefinition(sql))
-              : each);
-    }
+    List<AnalyzedStatement> statements = onSchemas(sql);
+    statements = statements == null ? onObjects(sql, isLast) : statements;
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
+    }
+    if (!isLast && schema.isStandard() && statements.stream().anyMatch(TextAnalysis::isDrop)) {
+      schema.catalogChanges().keepOnly(schema.model());
+    }
+    List<String> updates = new ArrayList<>(written.takeUpdates());
+    updates.addAll(schema.catalogChanges().takeUpdates());
+    return new Piece(statements, updates);
+  }
+
+  private static boolean isDrop(AnalyzedStatement statement) {
+    return statement.kind() == StatementKind.DDL
+        && StatementShape.of(statement.sql()).word(0).equals("DROP");
+  }
+
+  /** Returns null unless the statement changes the real schemas, or the schema of an object. */
+  private List<AnalyzedStatement> onSchemas(String sql) throws StatementException, SQLException {
+    Utility.OnSchemas command = schema.isStandard() ? SchemaChanges.commandIn(sql) : null;
+    if (command == null) {
+      return null;
+    }
+    SchemaSteps steps = new SchemaSteps(schema, step -> onObjects(step, false));
+    return new SchemaChanges(schema, schema.namespace(), steps).carryOut(command)
+        ? steps.statements()
+        : null;
+  }
+
+  private List<AnalyzedStatement> onObjects(String sql, boolean isLast)
+      throws StatementException, SQLException {
+    RenamedGrants grants = RenamedGrants.of(sql, schema);
+    List<AnalyzedStatement> statements =
+        new ArrayList<>(temporary.translate(sql, plain -> next(plain, isLast)));
+    if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DML)) {
+      statements = schema.calls().withTriggers(sql, statements);
     }
     if (grants != null) {
       grants.addTo(statements, present.dialect(), connection);
     }
-    return new Piece(statements, written.takeUpdates());
+    return statements;
   }
 
   ScriptSchema schema() {
@@ -229,12 +267,11 @@ public final class TextAnalysis implements AutoCloseable {
     };
   }
 
-  /** Removes the spellings that no later stage needs to know, such as dollar quotes. */
+  /** Removes the spellings that no later stage needs to know, such as dollar quotes and schemas. */
   String normalized(String piece) throws StatementException, SQLException {
     if (schema.isStandard()) {
-      String plain =
-          DefaultSchema.withoutPrefixes(
-              Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece)), schema.name());
+      String plain = Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece));
+      plain = resolved(MaterializedViewRules.withTableKeyword(plain, schema.namespace()));
       if (present.dialect().isPostgresql()) {
         plain = present.clientText().withFoldedNames(plain);
       }
@@ -247,6 +284,17 @@ public final class TextAnalysis implements AutoCloseable {
           Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
     }
     return piece;
+  }
+
+  private String resolved(String piece) throws StatementException, SQLException {
+    if (SchemaChanges.commandIn(piece) != null || SetConstraints.parse(piece) != null) {
+      return piece;
+    }
+    try {
+      return NameResolution.ofStatement(piece, schema.namespace());
+    } catch (StatementException e) {
+      throw MissingFeatures.explain(piece, e);
+    }
   }
 
   private List<AnalyzedStatement> next(String piece, boolean isLast)
@@ -276,9 +324,14 @@ public final class TextAnalysis implements AutoCloseable {
       warnings.addAll(schema.calls().triggers().check(command));
       return warned(schema.takeStatements(), warnings);
     }
+    SetConstraints constraints = SetConstraints.parse(piece);
+    if (constraints != null) {
+      return new Hints("", List.of())
+          .addedTo(Stream.ofNullable(schema.calls().setConstraints(constraints)).toList());
+    }
     Hints hints =
         Hints.mayBeIn(piece)
-            ? Hints.of(piece, schema.catalog(present.dialect()))
+            ? Hints.of(piece, schema.catalog(present.dialect()), schema::compile)
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {

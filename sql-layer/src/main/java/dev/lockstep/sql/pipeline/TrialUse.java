@@ -104,7 +104,7 @@ final class TrialUse {
       return;
     }
     for (FunctionTrigger trigger : schema.triggerFolding().catalog().routines().triggers()) {
-      if (trigger.isBefore() && trigger.isDefinedBy(command)) {
+      if (trigger.isFolded() && trigger.isDefinedBy(command)) {
         for (Event event : trigger.events().stream().sorted().toList()) {
           write(trigger.table(), event, trigger.columns());
         }
@@ -220,7 +220,10 @@ final class TrialUse {
       use.compile();
     } catch (StatementException e) {
       rethrowIfGivenUp(e);
-      warn(description, e.error().message());
+      // A materialized view may be populated later.
+      if (!e.error().sqlState().equals(SqlState.NOT_IN_PREREQUISITE_STATE.code())) {
+        warn(description, e.error().message());
+      }
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.Exclusions;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.hint.Hints;
+import dev.lockstep.sql.ddl.plan.ExclusionChecks;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.fold.DerivedTriggers;
@@ -11,6 +13,7 @@ import dev.lockstep.sql.routine.fold.TriggerRestrictions;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.ExclusionIndex;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
@@ -28,14 +31,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the {@link DerivedTriggers} in step with the schema, within the log entry of each
- * definition. They are out of the way while their tables change, so that no rebuild fires them.
+ * Keeps the {@link DerivedTriggers} and {@link ExclusionChecks} in step with the schema, within the
+ * log entry of each definition. They are out of the way while their tables change, so that no
+ * rebuild fires them.
  */
 record TriggerRenewal(ScriptSchema schema) {
 
   private static final Set<String> RELEVANT_OBJECTS =
       Set.of(
           "TABLE",
+          "INDEX",
           "VIEW",
           "TRIGGER",
           "FUNCTION",
@@ -60,7 +65,13 @@ record TriggerRenewal(ScriptSchema schema) {
       // Dumps list these triggers, and tools that empty a schema drop them.
       return warning("ignored: Lockstep maintains this trigger");
     }
-    if (object.isEmpty() || (!hasBeforeTriggers() && !createsBeforeTrigger(sql))) {
+    if (object.isEmpty()) {
+      return step.analyze();
+    }
+    List<ExclusionChecks> earlier = exclusions();
+    if (earlier.isEmpty()
+        && !mayCreateExclusion(sql)
+        && (object.equals("INDEX") || (!hasBeforeTriggers() && !createsBeforeTrigger(sql)))) {
       return step.analyze();
     }
     boolean truncates = shape.word(0).equals("TRUNCATE");
@@ -72,6 +83,7 @@ record TriggerRenewal(ScriptSchema schema) {
     List<AnalyzedStatement> statements = new ArrayList<>(schema.takeStatements());
     statements.addAll(step.analyze());
     renew();
+    validate(earlier, sql);
     check(RoutineCommandParser.parse(sql));
     statements.addAll(schema.takeStatements());
     return statements;
@@ -83,7 +95,7 @@ record TriggerRenewal(ScriptSchema schema) {
       return "TABLE";
     }
     int word = 1;
-    while (shape.word(word).matches("OR|REPLACE|UNLOGGED")) {
+    while (shape.word(word).matches("OR|REPLACE|UNLOGGED|MATERIALIZED")) {
       word++;
     }
     return RELEVANT_OBJECTS.contains(shape.word(word)) ? shape.word(word) : "";
@@ -91,7 +103,7 @@ record TriggerRenewal(ScriptSchema schema) {
 
   private boolean hasBeforeTriggers() throws StatementException, SQLException {
     return schema.triggerFolding().catalog().routines().triggers().stream()
-        .anyMatch(FunctionTrigger::isBefore);
+        .anyMatch(FunctionTrigger::isFolded);
   }
 
   /** Whether a statement creates a BEFORE trigger, also as its view from a dump. */
@@ -99,7 +111,7 @@ record TriggerRenewal(ScriptSchema schema) {
     RoutineView dumped = RoutineView.parse(sql);
     return RoutineCommandParser.parse(dumped == null ? sql : dumped.definition())
             instanceof RoutineCommand.CreateTrigger create
-        && create.trigger().isBefore();
+        && create.trigger().isFolded();
   }
 
   /** Returns the derived triggers that a statement could fire, or fail on. */
@@ -111,10 +123,10 @@ record TriggerRenewal(ScriptSchema schema) {
     }
     Set<String> names = namesIn(shape.sql());
     boolean reachesAll =
-        !object.matches("TABLE|VIEW|FUNCTION|ROUTINE")
+        !object.matches("TABLE|INDEX|VIEW|FUNCTION|ROUTINE")
             || shape.word(shape.tokens().size() - 1).equals("CASCADE");
     Set<String> tables = new HashSet<>();
-    for (StoredDefinition each : schema.model().stored("table", "view")) {
+    for (StoredDefinition each : schema.model().stored("table", "view", "index")) {
       // A change of a table or function also renews the views that use it.
       if (each.type().equals("view") || names.contains(SqlNames.lower(each.name()))) {
         tables.add(SqlNames.lower(each.name()));
@@ -131,6 +143,7 @@ record TriggerRenewal(ScriptSchema schema) {
 
   private void renew() throws StatementException, SQLException {
     Map<String, String> missing = DerivedTriggers.of(schema.triggerFolding());
+    exclusions().forEach(each -> missing.putAll(each.triggers()));
     for (StoredDefinition trigger : triggers(true)) {
       if (!missing.remove(trigger.name(), trigger.sql())) {
         schema.addVerbatim(trigger.drop());
@@ -139,11 +152,41 @@ record TriggerRenewal(ScriptSchema schema) {
     missing.values().forEach(schema::addVerbatim);
   }
 
+  private static boolean mayCreateExclusion(String sql) {
+    return ExclusionIndex.mayBeIn(sql) || SqlNames.lower(sql).contains("exclude");
+  }
+
+  private List<ExclusionChecks> exclusions() throws StatementException, SQLException {
+    List<ExclusionChecks> all = new ArrayList<>();
+    for (SchemaObject object : schema.model().objects(SchemaObject.Kind.INDEX)) {
+      ExclusionIndex index = Exclusions.stored(object);
+      if (index != null) {
+        all.add(new ExclusionChecks(index, schema.triggerFolding().catalog().table(index.table())));
+      }
+    }
+    return all;
+  }
+
+  /** Checks the rows against each constraint that is new, or whose values a new type may change. */
+  private void validate(List<ExclusionChecks> earlier, String sql)
+      throws StatementException, SQLException {
+    Set<String> known =
+        earlier.stream().map(ExclusionChecks::validation).collect(Collectors.toSet());
+    Set<String> names = namesIn(sql);
+    for (ExclusionChecks each : exclusions()) {
+      if (!known.contains(each.validation())
+          || (names.containsAll(List.of("alter", "type"))
+              && names.contains(SqlNames.lower(each.table().name())))) {
+        schema.addVerbatim(each.validation());
+      }
+    }
+  }
+
   private void check(RoutineCommand command) throws StatementException, SQLException {
     TriggerFolding folding = schema.triggerFolding();
     TriggerRestrictions restrictions = new TriggerRestrictions(folding);
     for (FunctionTrigger trigger : folding.catalog().routines().triggers()) {
-      if (trigger.isDefinedBy(command) && trigger.isBefore()) {
+      if (trigger.isDefinedBy(command) && trigger.isFolded()) {
         restrictions.checkFoldable(trigger);
         for (String warning : restrictions.warnings(trigger)) {
           schema.add(warning(warning));

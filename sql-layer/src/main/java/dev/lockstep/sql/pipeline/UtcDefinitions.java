@@ -2,7 +2,6 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
@@ -152,7 +151,7 @@ public final class UtcDefinitions {
   }
 
   private void check(String label, SchemaObject object) throws SQLException {
-    if (object.dialect() == ClientDialect.POSTGRESQL) {
+    if (DateCalls.readsSessionZone(object.stored().sql())) {
       return;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.lower.AddedQueries;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
@@ -30,7 +31,10 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
 
   @Override
   public void query(QueryTree query) {
-    if (defines(query, AddedQueries.COPY) || defines(query, AddedQueries.CANDIDATES)) {
+    if (query.selects().get(0).outputs().stream()
+        .anyMatch(output -> Candidates.FILTER.equals(output.alias()))) {
+      return;
+    } else if (defines(query, AddedQueries.COPY) || defines(query, AddedQueries.CANDIDATES)) {
       return;
     } else if (!query.locks().isEmpty() || (hasSelect(query) && !isAdded(query))) {
       queries.add(query);

@@ -165,14 +165,74 @@ public final class FirstFormat {
 
   // ---- format 6
 
+  /** A commit that carries the answer to an autocommit request, which the leader ran as steps. */
+  public static final int ANSWERED_COMMITS = 6;
+
+  /** Replicas know {@code pg_size_pretty}. */
+  public static final int BYTE_SIZES = 6;
+
+  /** ICU's collations, and {@code unaccent}. */
+  public static final int COLLATIONS = 6;
+
+  /** Replicas know the functions that give both forms of a float. */
+  public static final int FLOAT_FORMS = 6;
+
+  /** Columns and functions for decimals of more than 15 digits. */
+  public static final int LONG_DECIMALS = 6;
+
+  /** The clock of a write or a commit can have microseconds. */
+  public static final int MICROSECONDS = 6;
+
+  /** Replicas know {@code lockstep_hold} and {@code lockstep_held}. */
+  public static final int HELD_VALUES = 6;
+
+  /** Replicas know the functions that make time-based UUIDs. */
+  public static final int TIME_UUIDS = 6;
+
+  /** A sequence can have limits. */
+  public static final int SEQUENCE_LIMITS = 6;
+
+  /** Replicas grant the default privileges on each new table, view and sequence. */
+  public static final int DEFAULT_PRIVILEGES = 6;
+
+  /** Indexes can be built in steps. */
+  public static final int INDEX_BUILDS = 6;
+
+  /** Replicas keep the postings of inverted indexes, and know {@code similarity}. */
+  public static final int INVERTED_INDEXES = 6;
+
   /** The types INET and CIDR. */
   public static final int NETWORK_TYPES = 6;
+
+  /** Replicas know {@code lockstep_roles}, and check the guard of a {@code RoleList}. */
+  public static final int ROLES = 6;
+
+  /** A database can have several schemas. */
+  public static final int SCHEMAS = 6;
+
+  /** The types of ranges, and exclusion constraints. */
+  public static final int RANGES = 6;
 
   /** Replicas know {@code lockstep_key} and {@code lockstep_statement_key}. */
   public static final int SERIAL_KEYS = 6;
 
+  /** A stored routine can have DDL, cursors, and queries that are an EXECUTE. */
+  public static final int STEPWISE_ROUTINES = 6;
+
+  /** In the standard mode, replicas keep the {@code ObjectTable}. */
+  public static final int STORED_CATALOG = 6;
+
+  /** Statement, constraint and INSTEAD OF triggers, and EXECUTE in a trigger function. */
+  public static final int TRIGGER_KINDS = 6;
+
   /** The digest that guards a write's triggers may cover all definitions. */
   public static final int WHOLE_TRIGGER_DIGEST = 6;
+
+  /** Replicas can show an array of instants in the session's time zone. */
+  public static final int ZONED_ARRAYS = 6;
+
+  /** A CHECK can compute in the time zone of the session that created it. */
+  public static final int ZONED_CHECKS = 6;
 
   private FirstFormat() {}
 }

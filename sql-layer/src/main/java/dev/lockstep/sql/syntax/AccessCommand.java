@@ -71,8 +71,9 @@ public sealed interface AccessCommand extends StatementTree
       boolean grants, List<String> privileges, List<ObjectName> sequences, List<String> grantees)
       implements AccessCommand {}
 
-  /** ALTER DEFAULT PRIVILEGES GRANT, on tables or sequences. No privileges stand for ALL. */
-  record DefaultRights(boolean onSequences, List<String> privileges, List<String> grantees)
+  /** ALTER DEFAULT PRIVILEGES, on tables or sequences. No privileges stand for ALL. */
+  record DefaultRights(
+      boolean grants, boolean onSequences, List<String> privileges, List<String> grantees)
       implements AccessCommand {}
 
   /** A command that gives fewer rights than its text asks for. */

@@ -266,17 +266,21 @@ final class AccessParser {
 
   private AccessCommand defaultRights() throws StatementException {
     acceptSchema();
+    boolean grants = tokens.accept("GRANT");
     refuseUnless(
-        tokens.accept("GRANT"),
-        "ALTER DEFAULT PRIVILEGES takes neither FOR ROLE nor REVOKE; use GRANT or REVOKE … ON ALL"
-            + " TABLES, which includes future tables");
+        grants || tokens.accept("REVOKE"),
+        "ALTER DEFAULT PRIVILEGES takes one schema, and no FOR ROLE; without that, it covers the"
+            + " objects that anybody creates");
     List<String> privileges = privileges();
     boolean onSequences = tokens.accept("SEQUENCES");
     refuseUnless(
         onSequences || tokens.accept("TABLES"),
-        "only tables and sequences have default privileges");
+        "only tables and sequences have default privileges; GRANT or REVOKE after CREATE");
     return new AccessCommand.DefaultRights(
-        onSequences, only(onSequences ? ON_SEQUENCES : ON_TABLES, privileges), grantees(true));
+        grants,
+        onSequences,
+        only(onSequences ? ON_SEQUENCES : ON_TABLES, privileges),
+        grantees(grants));
   }
 
   /** Reads the privileges and the ON after them. Returns none for ALL. */

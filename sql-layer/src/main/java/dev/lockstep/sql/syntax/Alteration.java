@@ -116,6 +116,16 @@ public sealed interface Alteration {
     public Tag tag() {
       return Tag.SET_TYPE;
     }
+
+    /** Returns the name of the collation after the type, or null. */
+    public String collation() {
+      return constraints.stream()
+          .map(Constraint::rule)
+          .filter(Constraint.Collation.class::isInstance)
+          .map(rule -> ((Constraint.Collation) rule).name())
+          .findFirst()
+          .orElse(null);
+    }
   }
 
   /** SET DEFAULT, or DROP DEFAULT if the value is null. */

@@ -101,7 +101,7 @@ final class ChangeParser {
     List<Upsert> upserts = new ArrayList<>();
     // SQLite ends the list after DEFAULT VALUES, and after a clause that names no key.
     boolean takesUpsert = rows != null;
-    while ((takesUpsert || tokens.isExtended()) && tokens.accept("ON", "CONFLICT")) {
+    while ((takesUpsert || tokens.isExtended()) && tokens.at("ON", "CONFLICT")) {
       Upsert upsert = upsert();
       upserts.add(upsert);
       takesUpsert = upsert.key() != null;
@@ -110,14 +110,18 @@ final class ChangeParser {
   }
 
   private Upsert upsert() throws StatementException {
+    int start = tokens.start();
+    tokens.expect("ON", "CONFLICT");
     IndexKey key = tokens.at("(") ? expressions.indexKey() : null;
     ObjectName constraint = key == null ? conflictConstraint() : null;
     tokens.expect("DO");
     if (tokens.accept("NOTHING")) {
-      return new Upsert(key, constraint, List.of(), null);
+      return new Upsert(tokens.since(start), key, constraint, List.of(), null);
     }
     tokens.expect("UPDATE");
-    return new Upsert(key, constraint, assignments(), expressions.conditionAfter("WHERE"));
+    var assignments = assignments();
+    Expression where = expressions.conditionAfter("WHERE");
+    return new Upsert(tokens.since(start), key, constraint, assignments, where);
   }
 
   private ObjectName conflictConstraint() throws StatementException {

@@ -14,6 +14,7 @@ public record Constraint(Span span, String name, Rule rule, List<Clause> clauses
   public sealed interface Rule
       permits PrimaryKey,
           Unique,
+          Exclusion,
           Nullable,
           RequiredColumn,
           Check,
@@ -32,6 +33,11 @@ public record Constraint(Span span, String name, Rule rule, List<Clause> clauses
 
   /** UNIQUE. */
   public record Unique(List<Expression> sortKeys, Resolution onConflict) implements Rule {}
+
+  /** {@code EXCLUDE USING method (value WITH operator, …)}, whose {@code where} may be null. */
+  public record Exclusion(
+      String method, List<Expression> values, List<String> operators, Expression where)
+      implements Rule {}
 
   /** NULL or NOT NULL. */
   public record Nullable(boolean allowed, Resolution onConflict) implements Rule {}

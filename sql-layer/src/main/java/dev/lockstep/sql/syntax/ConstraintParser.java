@@ -3,6 +3,7 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.Constraint.Rule;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,8 @@ final class ConstraintParser {
   boolean atTableConstraint() {
     return tokens.atAny("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN")
         || (tokens.isExtended() && tokens.at("NOT", "NULL"))
-        || (tokens.isDump() && (tokens.at("EXCLUDE", "USING") || tokens.at("EXCLUDE", "(")));
+        || ((tokens.isDump() || tokens.isStandardMode())
+            && (tokens.at("EXCLUDE", "USING") || tokens.at("EXCLUDE", "(")));
   }
 
   Constraint ofTable() throws StatementException {
@@ -120,8 +122,37 @@ final class ConstraintParser {
       return references(tokens.listInParentheses(this::keyColumn));
     } else if (tokens.acceptExtended("NOT", "NULL")) {
       return new Constraint.RequiredColumn(tokens.name());
+    } else if (tokens.isStandardMode() && tokens.accept("EXCLUDE")) {
+      return exclusion(added);
     }
     return tokens.accept("CHECK") ? check() : null;
+  }
+
+  private Rule exclusion(List<Clause> added) throws StatementException {
+    String method = tokens.accept("USING") ? SqlNames.lower(tokens.name()) : "btree";
+    tokens.require(Set.of("btree", "gist", "hash", "spgist").contains(method));
+    List<String> operators = new ArrayList<>();
+    List<Expression> values =
+        tokens.listInParentheses(
+            () -> {
+              Expression value = expressions.expression();
+              tokens.expect("WITH");
+              operators.add(operator());
+              return value;
+            });
+    added.addAll(clauses.repeated(clauses::ofIndex, HintParser::ofKey));
+    Expression where = tokens.accept("WHERE") ? tokens.inParentheses(expressions::condition) : null;
+    return new Constraint.Exclusion(method, values, operators, where);
+  }
+
+  private String operator() throws StatementException {
+    StringBuilder symbols = new StringBuilder();
+    while (tokens.type(0) == SqlToken.Type.SYMBOL && !tokens.atEndOfItem()) {
+      symbols.append(tokens.peek());
+      tokens.skip(1);
+    }
+    tokens.require(!symbols.isEmpty());
+    return symbols.toString();
   }
 
   private Rule columnRule() throws StatementException {

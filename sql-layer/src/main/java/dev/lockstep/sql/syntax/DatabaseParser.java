@@ -3,19 +3,23 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.Collation;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Parses CREATE DATABASE, ALTER DATABASE name SET NODES, and DROP DATABASE. */
 final class DatabaseParser {
   /** An option of PostgreSQL, with the values that describe what Lockstep does anyway. */
   private record Harmless(String values, String remedy) {}
 
-  private static final Harmless LOCALE =
-      new Harmless("c|posix|c\\.utf-?8", "texts are sorted by code point, as in the locale 'C'");
+  private static final List<String> LOCALES = List.of("LOCALE", "LC_COLLATE", "LC_CTYPE");
+  private static final Set<String> EFFECTIVE =
+      Set.of("SQL_MODE", "UPLOAD", "ICU_LOCALE", "LOCALE", "LC_COLLATE", "LC_CTYPE");
 
   private static final Map<String, Harmless> HARMLESS =
       Map.ofEntries(
@@ -23,10 +27,7 @@ final class DatabaseParser {
           Map.entry(
               "TEMPLATE",
               new Harmless("template[01]", "copy a database with 'lockstep restore --into'")),
-          Map.entry("LOCALE", LOCALE),
-          Map.entry("LC_COLLATE", LOCALE),
-          Map.entry("LC_CTYPE", LOCALE),
-          Map.entry("LOCALE_PROVIDER", new Harmless("libc|builtin", LOCALE.remedy())),
+          Map.entry("LOCALE_PROVIDER", new Harmless("libc|builtin|icu", "choose icu")),
           Map.entry("STRATEGY", new Harmless("wal_log|file_copy", "leave it out")),
           Map.entry("TABLESPACE", new Harmless("pg_default", "choose the place with ON NODES")),
           Map.entry("ALLOW_CONNECTIONS", new Harmless("true|on", "leave it out")),
@@ -83,7 +84,34 @@ final class DatabaseParser {
       throw Refusal.of(
           SqlState.INVALID_PARAMETER_VALUE, "sql_mode can be standard or sqlite, not " + mode);
     }
-    return new DatabaseCommand.Create(ifNotExists, name, nodes, mode, options.get("UPLOAD"));
+    return new DatabaseCommand.Create(
+        ifNotExists, name, nodes, mode, options.get("UPLOAD"), collation(options));
+  }
+
+  /** With ICU, the locales of the operating system are of no consequence for the order. */
+  private static Collation collation(Map<String, String> options) throws StatementException {
+    if ("icu".equalsIgnoreCase(options.get("LOCALE_PROVIDER"))) {
+      String locale = options.getOrDefault("ICU_LOCALE", options.get("LOCALE"));
+      if (locale == null) {
+        throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "ICU locale must be specified");
+      }
+      try {
+        return Collation.ofLocale(Collation.languageTag(locale));
+      } catch (InvalidValueException e) {
+        throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, e.getMessage());
+      }
+    } else if (options.containsKey("ICU_LOCALE")) {
+      throw Refusal.of(Refusal.INVALID_DEFINITION, "ICU_LOCALE needs LOCALE_PROVIDER icu");
+    }
+    for (String option : LOCALES) {
+      String value = options.getOrDefault(option, "C");
+      if (!SqlNames.lower(value).matches("default|c|posix|c\\.utf-?8")) {
+        throw Refusal.unsupported(
+            "CREATE DATABASE with %s %s is not supported: write LOCALE_PROVIDER icu ICU_LOCALE '%s'"
+                .formatted(option, value, Collation.languageTag(value)));
+      }
+    }
+    return Collation.C;
   }
 
   private void option(Map<String, String> options) throws StatementException {
@@ -91,7 +119,7 @@ final class DatabaseParser {
     String option =
         tokens.accept("CONNECTION", "LIMIT") ? "CONNECTION LIMIT" : SqlNames.upper(tokens.next());
     Harmless harmless = HARMLESS.get(option);
-    if (harmless == null && !option.equals("SQL_MODE") && !option.equals("UPLOAD")) {
+    if (harmless == null && !EFFECTIVE.contains(option)) {
       throw Refusal.of(Refusal.SYNTAX, "option \"" + SqlNames.lower(option) + "\" not recognized");
     }
     tokens.accept("=");
@@ -111,6 +139,10 @@ final class DatabaseParser {
     String name = name();
     if (tokens.accept("SET", "NODES")) {
       return new DatabaseCommand.Move(name, tokens.accept("DEFAULT") ? List.of() : nodes());
+    } else if (tokens.accept("SET", "SEARCH_PATH")) {
+      throw Refusal.of(
+          SqlState.NOT_SUPPORTED,
+          "a database has no default search path: add currentSchema to the connection's URL");
     } else if (tokens.atAny("RENAME", "OWNER")) {
       throw Refusal.of(
           SqlState.NOT_SUPPORTED,

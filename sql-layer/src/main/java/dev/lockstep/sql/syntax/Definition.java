@@ -12,6 +12,8 @@ public sealed interface Definition extends StatementTree {
     CREATE_TABLE_AS,
     CREATE_VIRTUAL_TABLE,
     CREATE_VIEW,
+    CREATE_MATERIALIZED_VIEW,
+    REFRESH,
     CREATE_INDEX,
     CREATE_TRIGGER,
     CREATE_ENUM,
@@ -49,8 +51,9 @@ public sealed interface Definition extends StatementTree {
   /** The definition of a column. */
   record Column(Span span, String name, TypeName type, List<Constraint> constraints) {}
 
-  /** CREATE TABLE … AS. */
-  record CreateTableAs(Head head, QueryTree query) implements Definition {
+  /** CREATE TABLE … AS, with the names of its first columns, if it lists any. */
+  record CreateTableAs(Head head, List<String> columns, QueryTree query, boolean withData)
+      implements Definition {
     @Override
     public Tag tag() {
       return Tag.CREATE_TABLE_AS;
@@ -72,6 +75,23 @@ public sealed interface Definition extends StatementTree {
     @Override
     public Tag tag() {
       return Tag.CREATE_VIEW;
+    }
+  }
+
+  /** CREATE MATERIALIZED VIEW, with the names of its first columns, if it lists any. */
+  record CreateMaterializedView(Head head, List<String> columns, QueryTree query, boolean withData)
+      implements Definition {
+    @Override
+    public Tag tag() {
+      return Tag.CREATE_MATERIALIZED_VIEW;
+    }
+  }
+
+  /** REFRESH MATERIALIZED VIEW. */
+  record Refresh(boolean concurrently, ObjectName name, boolean withData) implements Definition {
+    @Override
+    public Tag tag() {
+      return Tag.REFRESH;
     }
   }
 
@@ -212,6 +232,7 @@ public sealed interface Definition extends StatementTree {
   enum ObjectKind {
     TABLE,
     VIEW,
+    MATERIALIZED_VIEW,
     INDEX,
     TRIGGER,
     SEQUENCE,

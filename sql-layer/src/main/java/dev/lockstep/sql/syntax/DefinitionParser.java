@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Parses CREATE, ALTER, DROP and COMMENT ON. */
+/** Parses CREATE, ALTER, DROP, COMMENT ON and REFRESH. */
 final class DefinitionParser {
   private final TokenCursor tokens;
   private final QueryParser queries;
@@ -33,6 +33,10 @@ final class DefinitionParser {
       return enumType();
     } else if (tokens.acceptExtended("CREATE", "DOMAIN")) {
       return tables.domain();
+    } else if (tokens.isStandardMode() && tokens.accept("CREATE", "MATERIALIZED", "VIEW")) {
+      return materializedView();
+    } else if (tokens.accept("REFRESH")) {
+      return refresh();
     } else if (tokens.accept("CREATE")) {
       return create();
     } else if (tokens.accept("DROP")) {
@@ -125,9 +129,13 @@ final class DefinitionParser {
   }
 
   private Definition table(Head head, List<Clause> added) throws StatementException {
+    boolean listsNames =
+        tokens.isStandardMode() && tokens.at("(") && tokens.peek(tokens.afterGroup(0)).equals("AS");
+    List<String> names = added.isEmpty() && listsNames ? tokens.names() : List.of();
     tokens.hints.optionsBeforeQuery(clauses);
     return added.isEmpty() && tokens.accept("AS")
-        ? new Definition.CreateTableAs(head, queries.query())
+        ? new Definition.CreateTableAs(
+            head, names, queries.query(), !tokens.isStandardMode() || withData())
         : tables.create(head, added);
   }
 
@@ -146,6 +154,25 @@ final class DefinitionParser {
     List<String> columns = tokens.names();
     tokens.expect("AS");
     return new Definition.CreateView(head, columns, queries.query());
+  }
+
+  private Definition materializedView() throws StatementException {
+    boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
+    Head head = new Head(false, false, ifNotExists, tokens.objectName(tokens::anyName));
+    List<String> columns = tokens.names();
+    tokens.hints.optionsBeforeQuery(clauses);
+    tokens.expect("AS");
+    return new Definition.CreateMaterializedView(head, columns, queries.query(), withData());
+  }
+
+  private Definition refresh() throws StatementException {
+    tokens.expect("MATERIALIZED", "VIEW");
+    boolean concurrently = tokens.accept("CONCURRENTLY");
+    return new Definition.Refresh(concurrently, tokens.objectName(tokens::anyName), withData());
+  }
+
+  private boolean withData() {
+    return tokens.accept("WITH", "DATA") || !tokens.accept("WITH", "NO", "DATA");
   }
 
   private Definition index(Head head, boolean unique, List<Clause> added)
@@ -225,7 +252,10 @@ final class DefinitionParser {
   }
 
   private Definition drop() throws StatementException {
-    ObjectKind kind = objectKind();
+    ObjectKind kind =
+        tokens.isStandardMode() && tokens.accept("MATERIALIZED", "VIEW")
+            ? ObjectKind.MATERIALIZED_VIEW
+            : objectKind();
     if (kind == ObjectKind.INDEX && tokens.type(1) != null) {
       tokens.hints.accept(Hint.Topic.CONCURRENTLY, "CONCURRENTLY");
     }

@@ -8,7 +8,7 @@ import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Set;
 
-/** Refuses another schema than the default one where a translation would drop its name. */
+/** Refuses a schema that has not been resolved, where a translation would drop its name. */
 public final class FurtherSchemas extends TreeWalker<StatementException> {
   private FurtherSchemas() {}
 
@@ -43,10 +43,7 @@ public final class FurtherSchemas extends TreeWalker<StatementException> {
   private static void refuse(String schema, Span place) throws StatementException {
     if (schema != null
         && !Set.of("main", "public", "temp", "pg_temp").contains(SqlNames.lower(schema))) {
-      throw Refusal.of(
-              SqlState.INVALID_SCHEMA_NAME,
-              "there is no schema " + schema + "; further schemas are not supported, so use public")
-          .at(place);
+      throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + schema).at(place);
     }
   }
 }

@@ -17,6 +17,7 @@ public sealed interface Hint {
     COLUMN_STATISTICS,
     CONCURRENTLY,
     DEFERRABLE_KEY,
+    IDENTITY_KIND,
     INCLUDE_IN_KEY,
     INDEX_METHOD,
     LOGGING,
@@ -41,10 +42,17 @@ public sealed interface Hint {
   /**
    * An index for searches that a B-tree cannot serve, from USING to the end of the statement.
    *
-   * @param columns the keys that are names, and all names within the other keys
+   * @param where null unless the index is partial
    */
-  record SearchIndex(Span span, ObjectName table, String method, List<KeyName> columns)
+  record SearchIndex(Span span, ObjectName table, String method, List<SearchKey> keys, Span where)
       implements Hint {}
+
+  /**
+   * A key of a {@link SearchIndex}, with its operator class.
+   *
+   * @param names the key if it is a name, or else all names within it
+   */
+  record SearchKey(Span span, List<KeyName> names) {}
 
   /** A name among the keys of an index. Within an expression, it need not be a column's. */
   record KeyName(String name, boolean inExpression) {}

@@ -100,12 +100,24 @@ final class HintParser {
     int start = tokens.start();
     tokens.skip(1);
     String method = SqlNames.lower(tokens.next());
-    List<Hint.KeyName> names = new ArrayList<>();
-    tokens.listInParentheses(this::keyNames).forEach(names::addAll);
+    List<Hint.SearchKey> keys = tokens.listInParentheses(this::searchKey);
+    while (!tokens.atEnd() && !tokens.accept("WHERE")) {
+      tokens.skip(1);
+    }
+    int condition = tokens.start();
+    boolean isPartial = !tokens.atEnd();
     while (!tokens.atEnd()) {
       tokens.skip(1);
     }
-    return hints.add(new Hint.SearchIndex(tokens.since(start), table, method, names));
+    return hints.add(
+        new Hint.SearchIndex(
+            tokens.since(start), table, method, keys, isPartial ? tokens.since(condition) : null));
+  }
+
+  private Hint.SearchKey searchKey() throws StatementException {
+    int start = tokens.start();
+    List<Hint.KeyName> names = keyNames();
+    return new Hint.SearchKey(tokens.since(start), names);
   }
 
   private List<Hint.KeyName> keyNames() throws StatementException {
@@ -215,6 +227,9 @@ final class HintParser {
     } else if (tokens.accept("SET", "STATISTICS")) {
       tokens.accept("-");
       return withOperand(Topic.COLUMN_STATISTICS);
+    } else if (tokens.accept("SET", "GENERATED", "ALWAYS")
+        || tokens.accept("SET", "GENERATED", "BY", "DEFAULT")) {
+      return Topic.IDENTITY_KIND;
     }
     return null;
   }

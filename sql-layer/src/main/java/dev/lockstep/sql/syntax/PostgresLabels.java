@@ -3,6 +3,7 @@ package dev.lockstep.sql.syntax;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.regex.Pattern;
@@ -52,7 +53,7 @@ public final class PostgresLabels {
 
   private static String functionOf(Expression call) {
     if (!call.name().equals("trim")) {
-      return call.name();
+      return QualifiedName.localPart(call.name());
     }
     String side =
         call.detail() instanceof Detail.Keywords words ? words.beforeOperands().get(0) : "";
@@ -86,7 +87,9 @@ public final class PostgresLabels {
       case "time with time zone" -> "timetz";
       case "timestamp without time zone" -> "timestamp";
       case "timestamp with time zone" -> "timestamptz";
-      default -> name.startsWith("\"") ? SqlTokens.of(type).get(0).unquoted(type) : name;
+      default ->
+          QualifiedName.localPart(
+              name.startsWith("\"") ? SqlTokens.of(type).get(0).unquoted(type) : name);
     };
   }
 }

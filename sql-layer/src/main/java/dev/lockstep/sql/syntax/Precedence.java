@@ -97,10 +97,10 @@ public final class Precedence {
 
   /** Adds the operators that only the standard mode has. JDBC doubles their question marks. */
   static final List<Operator> OF_STANDARD_MODE =
-      with("^ && <<= >>= <@ #- @@ @?? @? ??| ??& ?? ?| ?& ?");
+      with("^ && &< &> -|- <<= >>= <@ #- @@ @?? @? ??| ??& ?? ?| ?& ? <-> <<% <% %>> %>");
 
   /** Adds those of them that an import hands on to its target. */
-  static final List<Operator> OF_DUMPS = with("&& <<= >>=");
+  static final List<Operator> OF_DUMPS = with("&& &< &> -|- <<= >>= <@");
 
   private Precedence() {}
 

@@ -204,7 +204,7 @@ final class QueryParser {
     QueryTree.Materialization hint = tokens.acceptOneOf(QueryTree.Materialization.values());
     if (tokens.isStandardMode() && Set.of("INSERT", "UPDATE", "DELETE").contains(tokens.peek(1))) {
       throw Refusal.unsupported(
-          "a common table can only change rows in the WITH that begins a statement, and not in a"
+          "a CTE can only change rows in the WITH that begins a statement, and not in a"
               + " routine, a definition or EXPLAIN; run the "
               + tokens.peek(1)
               + " of "
@@ -332,6 +332,8 @@ final class QueryParser {
     boolean isKeyword =
         Keywords.BEFORE_JOIN.contains(tokens.peek())
             || tokens.at("INDEXED")
+            || tokens.at("WITH", "DATA")
+            || tokens.at("WITH", "NO", "DATA")
             || atWindows()
             || (tokens.isExtended() && atExtendedClause());
     return names.atName() && !isKeyword ? names.name() : null;

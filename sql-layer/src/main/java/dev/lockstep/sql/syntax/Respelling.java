@@ -33,6 +33,11 @@ public final class Respelling {
 
   private Respelling() {}
 
+  /** Whether a word needs quotes to be a name. */
+  public static boolean isReserved(String word) {
+    return Keywords.RESERVED.contains(SqlNames.upper(word));
+  }
+
   /** Joins the strings that continue on the next line. SQLite would take the rest for an alias. */
   public static String withJoinedStrings(String sql) {
     if (!STRING_ON_NEW_LINE.matcher(sql).find()) {

@@ -142,7 +142,8 @@ public final class SqlParser {
   private StatementTree unexplained() throws StatementException {
     if (tokens.isExtended() && AccessParser.isNext(tokens)) {
       return new AccessParser(tokens).command();
-    } else if (tokens.atAny("CREATE", "ALTER", "DROP", "COMMENT")) {
+    } else if (tokens.atAny("CREATE", "ALTER", "DROP", "COMMENT")
+        || (tokens.isStandardMode() && tokens.at("REFRESH", "MATERIALIZED"))) {
       return new DefinitionParser(tokens, queries).definition();
     }
     Command command = new CommandParser(tokens, queries.expressions).command();

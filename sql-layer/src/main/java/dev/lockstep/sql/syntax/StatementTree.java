@@ -171,7 +171,11 @@ public sealed interface StatementTree
    * @param assignments empty for DO NOTHING
    */
   record Upsert(
-      IndexKey key, ObjectName constraint, List<Assignment> assignments, Expression where) {
+      Span span,
+      IndexKey key,
+      ObjectName constraint,
+      List<Assignment> assignments,
+      Expression where) {
     /** Returns the expressions that identify the index. */
     public List<Expression> index() {
       return key == null ? List.of() : key.expressions();

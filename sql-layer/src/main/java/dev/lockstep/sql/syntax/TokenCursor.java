@@ -28,6 +28,9 @@ final class TokenCursor {
 
   private static final Pattern REST_OF_WORD = Pattern.compile("[\\w$\\P{ASCII}]*");
 
+  private static final Pattern STORED_COLLATION =
+      Pattern.compile("/\\*format \\d: COLLATE ([\\w-]+)\\*/");
+
   /** A rule of the grammar. */
   interface Rule<T> {
     T parse() throws StatementException;
@@ -339,9 +342,20 @@ final class TokenCursor {
         : new ObjectName(since(start), first, second);
   }
 
-  /** Reads the name of a collation. The schema that a dump gives it is skipped. */
+  /**
+   * Reads the name of a collation, and skips its schema. A stored definition has BINARY in place of
+   * a collation that SQLite lacks, and its name in the comment before.
+   */
   String collation() throws StatementException {
-    return isDump() ? objectName().name() : name();
+    if (at("BINARY")) {
+      Matcher stored =
+          STORED_COLLATION.matcher(sql).region(tokens.get(position - 1).end(), start());
+      if (stored.find()) {
+        skip(1);
+        return stored.group(1);
+      }
+    }
+    return isDump() || isExtended() && peek(1).equals(".") ? objectName().name() : name();
   }
 
   /** Reads {@code (a, b)}. Returns an empty list unless a parenthesis comes next. */

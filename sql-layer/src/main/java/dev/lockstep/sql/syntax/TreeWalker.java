@@ -114,6 +114,9 @@ public abstract class TreeWalker<X extends Exception> {
       expressions(key.sortKeys());
     } else if (constraint.rule() instanceof Constraint.Unique key) {
       expressions(key.sortKeys());
+    } else if (constraint.rule() instanceof Constraint.Exclusion exclusion) {
+      expressions(exclusion.values());
+      optional(exclusion.where());
     }
   }
 
@@ -143,6 +146,8 @@ public abstract class TreeWalker<X extends Exception> {
     } else if (definition instanceof Definition.CreateTableAs table) {
       query(table.query());
     } else if (definition instanceof Definition.CreateView view) {
+      query(view.query());
+    } else if (definition instanceof Definition.CreateMaterializedView view) {
       query(view.query());
     } else if (definition instanceof Definition.CreateIndex index) {
       expressions(index.key().expressions());

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.syntax;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A statement of PostgreSQL on something that Lockstep does not keep, such as an extension or a
@@ -22,13 +23,45 @@ public sealed interface Utility {
   /** CREATE EXTENSION. */
   record CreateExtension(ObjectName name) implements Utility {}
 
+  /** A statement that changes the schemas, or the schema of an object. */
+  sealed interface OnSchemas extends Utility {}
+
+  /**
+   * CREATE COLLATION.
+   *
+   * @param options by their names in lower case; {@code from} is the collation after FROM
+   */
+  record CreateCollation(boolean ifNotExists, String name, Map<String, String> options)
+      implements Utility {}
+
+  /** DROP COLLATION. */
+  record DropCollation(boolean ifExists, List<String> names, boolean cascades) implements Utility {}
+
+  /** ALTER DATABASE SET default_collation. */
+  record DefaultCollation(String name) implements Utility {}
+
   /** CREATE SCHEMA without elements. A name without quotes is in lower case. */
-  record CreateSchema(boolean ifNotExists, String name) implements Utility {}
+  record CreateSchema(boolean ifNotExists, String name) implements OnSchemas {}
 
   /** DROP SCHEMA. */
-  record DropSchema(boolean ifExists, String name, boolean cascades) implements Utility {}
+  record DropSchema(boolean ifExists, List<String> names, boolean cascades) implements OnSchemas {}
 
-  /** DROP … IF EXISTS for a kind of object that cannot be created, such as "MATERIALIZED VIEW". */
+  /** ALTER SCHEMA … DROP ALL OBJECTS, which keeps the schema and the rights on it. */
+  record EmptySchema(String name) implements OnSchemas {}
+
+  /** ALTER SCHEMA … RENAME TO. */
+  record RenameSchema(String name, String newName) implements OnSchemas {}
+
+  /**
+   * ALTER … SET SCHEMA.
+   *
+   * @param kind the word after ALTER, in upper case
+   * @param reference the name as it is written, with the parameters of a routine
+   */
+  record SetSchema(String kind, boolean ifExists, ObjectName name, String reference, String schema)
+      implements OnSchemas {}
+
+  /** DROP … IF EXISTS for a kind of object that cannot be created, such as "POLICY". */
   record DropAbsent(String kind) implements Utility {}
 
   /** DROP TRIGGER … ON. */

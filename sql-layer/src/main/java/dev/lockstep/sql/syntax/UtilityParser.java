@@ -22,10 +22,8 @@ final class UtilityParser {
       List.of(
           "AGGREGATE",
           "CAST",
-          "COLLATION",
           "EVENT TRIGGER",
           "FOREIGN TABLE",
-          "MATERIALIZED VIEW",
           "OPERATOR",
           "POLICY",
           "PUBLICATION",
@@ -57,6 +55,9 @@ final class UtilityParser {
 
   /** Returns null, and consumes nothing, if another statement is next. */
   Utility utility() throws StatementException {
+    if (CollationParser.isNext(tokens)) {
+      return new CollationParser(tokens).statement();
+    }
     String verb = tokens.peek();
     tokens.skip(1);
     Utility utility =
@@ -92,8 +93,12 @@ final class UtilityParser {
       return name == null ? null : new Utility.CreateExtension(name);
     } else if (tokens.accept("SCHEMA")) {
       boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
+      // Without a name, the schema has that of its owner.
+      tokens.skip(tokens.at("AUTHORIZATION") && tokens.type(1) != null ? 1 : 0);
       ObjectName name = operand();
-      return name == null || (tokens.accept("AUTHORIZATION") && operand() == null)
+      return name == null
+              || name.schema() != null
+              || (tokens.accept("AUTHORIZATION") && operand() == null)
           ? null
           : new Utility.CreateSchema(ifNotExists, folded(name));
     }
@@ -106,16 +111,49 @@ final class UtilityParser {
   }
 
   private Utility alter() throws StatementException {
+    int position = tokens.position();
+    Utility onSchemas = tokens.accept("SCHEMA") ? alterSchema() : setSchema();
+    if (onSchemas != null) {
+      return onSchemas;
+    }
+    tokens.rewind(position);
     if (tokens.accept("EXTENSION")) {
       boolean updates = operand() != null && tokens.accept("UPDATE");
       skipRest();
       return updates ? Plain.CHANGE_EXTENSION : null;
-    } else if (tokens.acceptAny("SCHEMA", "DATABASE", "TYPE", "DOMAIN")) {
+    } else if (tokens.acceptAny("SCHEMA", "DATABASE", "TYPE", "DOMAIN", "COLLATION")) {
       return operand() != null && tokens.accept("OWNER", "TO") && operand() != null
           ? Plain.SET_OWNER
           : null;
     }
     return withRest(tokens.accept("STATISTICS"), Plain.STATISTICS);
+  }
+
+  private Utility alterSchema() throws StatementException {
+    ObjectName name = operand();
+    if (name != null && tokens.accept("DROP", "ALL", "OBJECTS")) {
+      return new Utility.EmptySchema(folded(name));
+    }
+    ObjectName newName = tokens.accept("RENAME", "TO") ? operand() : null;
+    return newName == null ? null : new Utility.RenameSchema(folded(name), folded(newName));
+  }
+
+  private Utility setSchema() throws StatementException {
+    String kind = tokens.peek();
+    if (!tokens.acceptAny(
+        "TABLE", "VIEW", "SEQUENCE", "TYPE", "DOMAIN", "FUNCTION", "PROCEDURE", "ROUTINE")) {
+      return null;
+    }
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    tokens.accept("ONLY");
+    int start = tokens.start();
+    ObjectName name = operand();
+    tokens.skip(tokens.afterGroup(0));
+    String reference = tokens.textSince(start);
+    ObjectName schema = tokens.accept("SET", "SCHEMA") ? operand() : null;
+    return schema == null
+        ? null
+        : new Utility.SetSchema(kind, ifExists, name, reference, folded(schema));
   }
 
   private Utility drop() throws StatementException {
@@ -125,9 +163,12 @@ final class UtilityParser {
       return withRest(true, Plain.STATISTICS);
     } else if (tokens.accept("SCHEMA")) {
       boolean ifExists = tokens.accept("IF", "EXISTS");
-      ObjectName name = operand();
+      List<ObjectName> names = tokens.list(this::operand);
       boolean cascades = !tokens.accept("RESTRICT") && tokens.accept("CASCADE");
-      return name == null ? null : new Utility.DropSchema(ifExists, name.name(), cascades);
+      return names.contains(null)
+          ? null
+          : new Utility.DropSchema(
+              ifExists, names.stream().map(UtilityParser::folded).toList(), cascades);
     } else if (tokens.accept("TRIGGER")) {
       return dropTrigger();
     }
@@ -163,7 +204,9 @@ final class UtilityParser {
       return operand() != null && tokens.accept("ON", "DOMAIN") && !tokens.at("IS");
     }
     return phrase(ABSENT) != null
+        || tokens.accept("MATERIALIZED", "VIEW")
         || tokens.acceptAny(
+            "COLLATION",
             "SCHEMA",
             "DATABASE",
             "EXTENSION",

@@ -29,7 +29,13 @@ import java.util.stream.IntStream;
 public final class WindowAggregates {
   private static final Pattern OVER = Pattern.compile("OVER", Pattern.CASE_INSENSITIVE);
   private static final Set<String> UNITS = Set.of("ROWS", "RANGE", "GROUPS");
-  private static final Set<String> EXACT = Set.of("lockstep_sum", "lockstep_avg", "regr_count");
+  private static final Set<String> EXACT =
+      Set.of(
+          "lockstep_sum",
+          "lockstep_avg",
+          "lockstep_decimal_sum_agg",
+          "lockstep_decimal_rounded_sum_agg",
+          "regr_count");
   private static final String BEYOND_ALL_ROWS = String.valueOf(1L << 61);
 
   /** Compares two offsets. False for invalid ones, which SQLite must report. */

@@ -31,6 +31,31 @@ public record WritingWith(boolean isRecursive, List<Table> tables, Piece main) {
     public boolean writes() {
       return !(tree instanceof StatementTree.Read);
     }
+
+    /** Whether this is a query with a clause such as FOR UPDATE. */
+    public boolean locks() {
+      return tree instanceof StatementTree.Read read && !read.query().locks().isEmpty();
+    }
+
+    /** Returns a query with the columns of this piece of a text, or null if it has none. */
+    public String queryOfColumns(String sql) {
+      if (tree instanceof StatementTree.Insert insert) {
+        return select(insert.returning(), insert.target(), sql);
+      } else if (tree instanceof StatementTree.SearchedChange change) {
+        return select(change.returning(), change.target(), sql);
+      }
+      return writes() ? null : span.in(sql);
+    }
+
+    private static String select(
+        List<QueryTree.Output> returning, StatementTree.Target target, String sql) {
+      return returning.isEmpty()
+          ? null
+          : "SELECT %s FROM %s"
+              .formatted(
+                  String.join(", ", returning.stream().map(each -> each.span().in(sql)).toList()),
+                  SqlNames.quoted(target.table()));
+    }
   }
 
   /**

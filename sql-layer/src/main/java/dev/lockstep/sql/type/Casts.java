@@ -66,7 +66,12 @@ public final class Casts {
 
   /** Returns the type of a cast to a built-in type, or refuses the cast. */
   public static SqlType cast(Typed value, String typeName) throws StatementException {
-    ColumnType target = ColumnType.of(typeName);
+    return cast(value, typeName, ColumnType.of(typeName));
+  }
+
+  /** Like the other method, with the narrow or the wide type of a name. */
+  public static SqlType cast(Typed value, String typeName, ColumnType target)
+      throws StatementException {
     SqlType type = SqlType.of(target).declaredAs(typeName);
     SqlType source = value.type();
     if (SqlNames.same("CHAR", typeName) || SqlNames.same("CHARACTER", typeName)) {
@@ -82,7 +87,7 @@ public final class Casts {
     TypeErrors.refuseInterval(source);
     if (!isConvertible(source, type)) {
       throw TypeErrors.mismatch(value, target.sql());
-    } else if (!target.equals(ColumnType.NUMERIC) || value.literal() != null) {
+    } else if (!target.narrowed().equals(ColumnType.NUMERIC) || value.literal() != null) {
       return type;
     }
     return source.is(Kind.DECIMAL)

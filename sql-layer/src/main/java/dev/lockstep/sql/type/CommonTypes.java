@@ -99,6 +99,7 @@ public final class CommonTypes {
     SqlType common = widest(alternatives);
     if (common.isUntyped()) {
       return withUncheckedTraits(ofTexts(alternatives, common), alternatives)
+          .with(collationOf(alternatives, common))
           .dependingOn(alternatives);
     }
     SqlType result = common;
@@ -110,6 +111,16 @@ public final class CommonTypes {
       }
     }
     return result.dependingOn(alternatives);
+  }
+
+  private static @Nullable DerivedCollation collationOf(
+      List<? extends Typed> alternatives, SqlType common) throws StatementException {
+    DerivedCollation collation = DerivedCollation.among(alternatives);
+    return collation == null
+            && common.is(Kind.DYNAMIC)
+            && alternatives.stream().anyMatch(value -> value.is(Kind.TEXT))
+        ? DerivedCollation.DEFAULT
+        : collation;
   }
 
   /** Returns the widest among the built-in types of the alternatives, without checking them. */

@@ -6,6 +6,7 @@ import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.SqlType.Trait;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,13 @@ public final class NumberTypes {
   public static final int SCALE_MAX = 300;
 
   private static final Pattern DECIMAL =
-      Pattern.compile("-?(?=\\.?\\d)\\d{0,100}+\\.?\\d{0,100}+(?:[eE][+-]?\\d{1,2})?");
+      Pattern.compile("-?(?=\\.?\\d)\\d{0,1000}+\\.?\\d{0,1000}+(?:[eE][+-]?\\d{1,2})?");
+
+  private static final Pattern LARGE_EXPONENT =
+      Pattern.compile("-?((?=\\.?\\d)\\d{0,1000}+\\.?\\d{0,1000}+)[eE]([+-]?\\d{3})");
+
+  /** The most characters that the digits of a floating-point number need, with their point. */
+  private static final int REAL_CHARACTERS_MAX = 18;
 
   private NumberTypes() {}
 
@@ -24,7 +31,7 @@ public final class NumberTypes {
    */
   public static @Nullable Number parse(String written) {
     String digits = written.replace("_", "");
-    if (!DECIMAL.matcher(digits).matches()) {
+    if (!DECIMAL.matcher(digits).matches() && !exceedsReal(digits)) {
       return null;
     }
     BigDecimal number = new BigDecimal(digits);
@@ -35,13 +42,29 @@ public final class NumberTypes {
     return number.setScale(Math.max(0, number.scale()));
   }
 
+  /**
+   * Whether a literal has an exponent of three digits, and no floating-point number can hold it.
+   * The exponent 999 is SQLite's way to write infinity.
+   */
+  private static boolean exceedsReal(String literal) {
+    Matcher parts = LARGE_EXPONENT.matcher(literal);
+    if (!parts.matches()) {
+      return false;
+    }
+    double real = Double.parseDouble(literal);
+    return parts.group(1).length() > REAL_CHARACTERS_MAX
+        || (real == 0 && new BigDecimal(parts.group(1)).signum() != 0)
+        || (Double.isInfinite(real) && Integer.parseInt(parts.group(2)) != 999);
+  }
+
   public static SqlType ofLiteral(String written) {
     Number number = parse(written);
     if (number == null) {
       return SqlNames.lower(written).contains("x") ? SqlType.BIGINT : SqlType.REAL;
     }
     // SQLite rounds a longer literal, so its scale is not fixed. Exact arithmetic reads its text.
-    return number instanceof BigDecimal decimal && decimal.precision() > Decimals.DIGITS_MAX
+    return number instanceof BigDecimal decimal
+            && (decimal.precision() > Decimals.DIGITS_MAX || decimal.scale() > SCALE_MAX)
         ? SqlType.NUMERIC
         : of(number);
   }

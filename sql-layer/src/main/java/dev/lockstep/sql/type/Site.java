@@ -8,7 +8,7 @@ import dev.lockstep.sql.catalog.ClientDialect;
  *
  * @param isStored whether the SQL is in the schema already, and so keeps the meaning of its
  *     operators
- * @param clockHasFraction whether CURRENT_TIMESTAMP has milliseconds
+ * @param clockHasFraction whether CURRENT_TIMESTAMP has a fraction
  * @param hasSessionZone whether local times are those of the session that runs the SQL, and not UTC
  */
 public record Site(

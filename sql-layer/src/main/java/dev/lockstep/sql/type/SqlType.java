@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     checks
  * @param parameters the numbers of the parameters whose bound types decide the actual type
  * @param custom null unless the kind is CUSTOM, or the value is an unchecked array
+ * @param collation null if a text has the database's collation, and for other types
  */
 public record SqlType(
     Kind kind,
@@ -35,7 +36,8 @@ public record SqlType(
     Set<Trait> traits,
     Variant variant,
     Set<Integer> parameters,
-    @Nullable CustomType custom) {
+    @Nullable CustomType custom,
+    @Nullable DerivedCollation collation) {
   /**
    * The families of types. The declaration order matters: when two numeric kinds are mixed, or DATE
    * and TIMESTAMP, the result has the kind that is declared later. For example, INTEGER and DECIMAL
@@ -81,6 +83,8 @@ public record SqlType(
     ZONED,
     /** PostgreSQL's number of decimal places varies by row, as in {@code coalesce(price, 0)}. */
     MIXED_SCALE,
+    /** The decimal is one of SQLite's numbers, although its digits would allow a long value. */
+    SHORT,
     /** The value is unchecked JSON or JSONB; see {@link JsonTypes}. */
     JSON,
     JSONB,
@@ -128,16 +132,24 @@ public record SqlType(
 
   private SqlType(
       Kind kind, int size, int scale, BigDecimal magnitude, Set<Trait> traits, Variant variant) {
-    this(kind, size, scale, magnitude, traits, variant, Set.of(), null);
+    this(kind, size, scale, magnitude, traits, variant, Set.of(), null, null);
   }
 
   public SqlType withParameters(Set<Integer> numbers) {
-    return new SqlType(kind, size, scale, magnitude, traits, variant, numbers, custom);
+    return new SqlType(kind, size, scale, magnitude, traits, variant, numbers, custom, collation);
   }
 
   public static SqlType of(CustomType custom) {
     return new SqlType(
-        Kind.CUSTOM, UNLIMITED, UNLIMITED, UNBOUNDED, Set.of(), Variant.PLAIN, Set.of(), custom);
+        Kind.CUSTOM,
+        UNLIMITED,
+        UNLIMITED,
+        UNBOUNDED,
+        Set.of(),
+        Variant.PLAIN,
+        Set.of(),
+        custom,
+        null);
   }
 
   public static SqlType of(Kind kind) {
@@ -153,7 +165,10 @@ public record SqlType(
         int digits =
             type.hasWholeUnits() ? Math.min(type.size(), Decimals.DIGITS_MAX) : type.size();
         BigDecimal largest = digits == UNLIMITED ? UNBOUNDED : largest(digits, type.scale());
-        yield decimal(type.scale(), type.scale() == 0 ? largest.min(LONG_MAGNITUDE) : largest);
+        yield type.isWide()
+            ? decimal(type.scale(), largest)
+            : decimal(type.scale(), type.scale() == 0 ? largest.min(LONG_MAGNITUDE) : largest)
+                .shortened();
       }
       case CUSTOM -> of(type.custom());
       case ANY -> of(Kind.DYNAMIC);
@@ -182,16 +197,23 @@ public record SqlType(
   }
 
   public SqlType withMagnitude(BigDecimal bound) {
-    return new SqlType(kind, size, scale, bound, Set.of(), Variant.PLAIN, Set.of(), custom)
+    return new SqlType(
+            kind, size, scale, bound, Set.of(), Variant.PLAIN, Set.of(), custom, collation)
         .with(Trait.MIXED_SCALE, hasMixedScale());
   }
 
   public SqlType withScale(int digits) {
-    return new SqlType(kind, size, digits, magnitude, traits, variant, Set.of(), custom);
+    return new SqlType(kind, size, digits, magnitude, traits, variant, Set.of(), custom, collation);
   }
 
   public SqlType withCollation(String name) {
     return with(Trait.IGNORES_CASE, SqlNames.same("NOCASE", name));
+  }
+
+  public SqlType with(@Nullable DerivedCollation other) {
+    return Objects.equals(collation, other)
+        ? this
+        : new SqlType(kind, size, scale, magnitude, traits, variant, parameters, custom, other);
   }
 
   public SqlType with(Trait trait, boolean present) {
@@ -201,7 +223,8 @@ public record SqlType(
     } else {
       changed.remove(trait);
     }
-    return new SqlType(kind, size, scale, magnitude, changed, variant, parameters, custom);
+    return new SqlType(
+        kind, size, scale, magnitude, changed, variant, parameters, custom, collation);
   }
 
   /** Returns a copy of this type with the traits that a declared type name implies. */
@@ -217,7 +240,8 @@ public record SqlType(
   public SqlType withArray(@Nullable ArrayType array) {
     return array == null || is(Kind.CUSTOM)
         ? this
-        : new SqlType(Kind.DYNAMIC, size, scale, magnitude, traits, variant, parameters, array);
+        : new SqlType(
+            Kind.DYNAMIC, size, scale, magnitude, traits, variant, parameters, array, null);
   }
 
   public boolean ignoresCase() {
@@ -226,6 +250,26 @@ public record SqlType(
 
   public boolean hasMixedScale() {
     return traits.contains(Trait.MIXED_SCALE);
+  }
+
+  /** Whether this is a decimal type with more digits than SQLite's numbers have. */
+  public boolean hasManyDigits() {
+    return is(Kind.DECIMAL) && (scale < 0 || magnitude.compareTo(shortMagnitude(scale)) > 0);
+  }
+
+  /** Returns the value up to which all decimals of a scale are short. */
+  public static BigDecimal shortMagnitude(int scale) {
+    return scale == 0 ? LONG_MAGNITUDE : largest(Decimals.DIGITS_MAX, scale);
+  }
+
+  /** Whether a column of this type holds {@code WideDecimal}s. */
+  public boolean isWide() {
+    return hasManyDigits() && !has(Trait.SHORT);
+  }
+
+  /** Returns the type for those values of this one that are numbers in SQLite. */
+  public SqlType shortened() {
+    return isWide() ? with(Trait.SHORT, true) : this;
   }
 
   public boolean isVarying() {
@@ -252,7 +296,8 @@ public record SqlType(
   }
 
   public SqlType plain() {
-    return new SqlType(kind, size, scale, magnitude, traits, Variant.PLAIN, Set.of(), custom)
+    return new SqlType(
+            kind, size, scale, magnitude, traits, Variant.PLAIN, Set.of(), custom, collation)
         .with(Trait.VARYING, false);
   }
 
@@ -305,7 +350,8 @@ public record SqlType(
   /** Returns this type with the magnitude of another number, if that is smaller. */
   public SqlType narrowedTo(SqlType other) {
     return kind == other.kind && other.magnitude.compareTo(magnitude) < 0
-        ? new SqlType(kind, size, scale, other.magnitude, traits, variant, parameters, custom)
+        ? new SqlType(
+            kind, size, scale, other.magnitude, traits, variant, parameters, custom, collation)
         : this;
   }
 
@@ -368,20 +414,23 @@ public record SqlType(
    * types must be {@linkplain #matches compatible}.
    */
   public SqlType or(SqlType other) {
-    return new SqlType(
-            kind.compareTo(other.kind) > 0 ? kind : other.kind,
-            wider(size, other.size),
-            isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
-            magnitude.max(other.magnitude),
-            traits,
-            variant == other.variant ? variant : Variant.PLAIN,
-            Set.of(),
-            custom)
-        .with(Trait.IGNORES_CASE, ignoresCase() || other.ignoresCase())
-        .with(Trait.ZONED, hasZone() || other.hasZone())
-        .with(
-            Trait.MIXED_SCALE,
-            isNumber() && (scale != other.scale || hasMixedScale() || other.hasMixedScale()));
+    SqlType either =
+        new SqlType(
+                kind.compareTo(other.kind) > 0 ? kind : other.kind,
+                wider(size, other.size),
+                isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
+                magnitude.max(other.magnitude),
+                traits,
+                variant == other.variant ? variant : Variant.PLAIN,
+                Set.of(),
+                custom,
+                collation)
+            .with(Trait.IGNORES_CASE, ignoresCase() || other.ignoresCase())
+            .with(Trait.ZONED, hasZone() || other.hasZone())
+            .with(
+                Trait.MIXED_SCALE,
+                isNumber() && (scale != other.scale || hasMixedScale() || other.hasMixedScale()));
+    return isWide() || other.isWide() ? either.with(Trait.SHORT, false) : either.shortened();
   }
 
   private static int wider(int one, int other) {
@@ -420,7 +469,8 @@ public record SqlType(
       case DECIMAL ->
           scale == UNLIMITED
               ? ColumnType.NUMERIC
-              : ColumnType.decimal(Math.max(Math.min(precision(), 38), scale), scale);
+              : ColumnType.decimal(
+                  Math.max(magnitude.compareTo(UNBOUNDED) < 0 ? precision() : 38, scale), scale);
       case TEXT, UUID, TIME, TIMESTAMP ->
           new ColumnType(ColumnType.Kind.valueOf(kind.name()), size, scale, variant);
     };

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -32,7 +33,15 @@ public final class TypeNames {
           "(?i)bool|int[248]|float[48]|numeric|money|oid|text|(var|bp)?char|name|date"
               + "|time(stamp)?(tz)?|uuid|xml|macaddr8?");
 
+  private static final Pattern SINGLE_PRECISION =
+      Pattern.compile("(?i)REAL|FLOAT4|FLOAT\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
+
   private TypeNames() {}
+
+  /** Whether PostgreSQL stores a type of this name with 32 bits. */
+  public static boolean isSinglePrecision(String name) {
+    return SINGLE_PRECISION.matcher(name).matches();
+  }
 
   /**
    * Returns the type that a client means by a name. That is {@link ColumnType#ANY} for an unknown
@@ -53,7 +62,7 @@ public final class TypeNames {
         words.size() == 1 || (words.isSymbol(1, '(') && words.close(1) == words.size() - 1);
     if (!isOneName || catalog.types().contains(words.unquoted(0))) {
       return written;
-    } else if (INTERNAL.matcher(element).matches() || TypeRegistry.named(element) != null) {
+    } else if (INTERNAL.matcher(element).matches() || builtIn(element, catalog) != null) {
       return element + written.substring(words.tokens().get(0).end()) + "[]";
     }
     return catalog.types().enumType(element) == null ? written : SqlNames.quoted(element) + "[]";
@@ -109,7 +118,17 @@ public final class TypeNames {
     EnumType declared = catalog.types().enumType(words.unquoted(0));
     // Without its labels, the type equals that of a column.
     return declared == null
-        ? TypeRegistry.named(words.unquoted(0))
+        ? builtIn(words.unquoted(0), catalog)
         : new EnumType(declared.name(), null);
+  }
+
+  /** Until all nodes know a new type, its name means what it did in the release before. */
+  private static @Nullable TypeDefinition builtIn(String name, Catalog catalog) {
+    TypeDefinition type = TypeRegistry.named(name);
+    return type != null
+            && type.format() >= FirstFormat.LONG_DECIMALS
+            && catalog.dialect().isInUpgrade()
+        ? null
+        : type;
   }
 }

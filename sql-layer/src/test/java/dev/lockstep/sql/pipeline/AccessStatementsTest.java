@@ -197,7 +197,10 @@ class AccessStatementsTest {
         .satisfies(e -> assertThat(e.getMessage()).doesNotContain("sesame"));
   }
 
-  /** Whoever may define tables could read the file through it, the verifiers of passwords too. */
+  /**
+   * Through sqlite_dbpage, a user who may define tables could read the whole file, including the
+   * password verifiers.
+   */
   @Test
   void thereIsNoTableOfRawPages() {
     assertThatThrownBy(() -> analyze("SELECT data FROM sqlite_dbpage"))

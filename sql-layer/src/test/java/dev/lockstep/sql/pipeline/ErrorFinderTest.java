@@ -54,7 +54,7 @@ final class ErrorFinderTest {
     return refused.error();
   }
 
-  /** The token is marked by « and » in the text; between them nothing stands for the end. */
+  /** « and » mark the token in the text. An empty pair stands for the end of the text. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

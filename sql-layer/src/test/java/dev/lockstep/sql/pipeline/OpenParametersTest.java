@@ -37,7 +37,8 @@ final class OpenParametersTest {
     String sql = marked.replace('#', '?');
     int count = sql.replace("??", "").replace("'?'", "").replaceAll("[^?]", "").length();
 
-    String typed = OpenParameters.of(sql).typed(sql, Collections.nCopies(count, "BIGINT"));
+    String typed =
+        OpenParameters.of(sql).typed(sql, Collections.nCopies(count, "BIGINT"), List.of());
 
     assertThat(typed).isEqualTo(marked.replace("#", " CAST(? AS BIGINT)"));
   }
@@ -78,7 +79,14 @@ final class OpenParametersTest {
         .isEqualTo("SELECT  CAST(? AS DECIMAL(15,2)) ||  CAST(? AS NUMERIC)");
   }
 
+  @Test
+  void someTypesAreCastOnlyWhereTheirValuesBecomeJson() {
+    assertThat(typed("SELECT to_jsonb(?1), to_jsonb(moods || ?1), moods || ?1", "ANYARRAY"))
+        .isEqualTo("SELECT to_jsonb( CAST(?1 AS TEXT[])), to_jsonb(moods || ?1), moods || ?1");
+    assertThat(typed("SELECT to_jsonb(?), ? || 'a'", "UNKNOWN", "UNKNOWN")).doesNotContain("CAST");
+  }
+
   private static String typed(String sql, String... types) {
-    return OpenParameters.of(sql).typed(sql, Arrays.asList(types));
+    return OpenParameters.of(sql).typed(sql, Arrays.asList(types), List.of());
   }
 }

@@ -9,7 +9,7 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 final class SchemaCopyTest {
-  /** More than SQLite's list has at a time while they are made. */
+  /** More tables than the copy keeps in {@code sqlite_schema} at a time while it creates them. */
   private static final int TABLES = 100;
 
   @Test

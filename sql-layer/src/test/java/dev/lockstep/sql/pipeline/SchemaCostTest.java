@@ -37,6 +37,10 @@ final class SchemaCostTest {
           SELECT * FROM information_schema.columns WHERE TRUE AND table_name LIKE 't%2' | t2
           SELECT * FROM information_schema.key_column_usage WHERE table_name = 't3'     | t0 t3
           SELECT * FROM pg_indexes WHERE tablename = 't0'                               | t0
+          SELECT * FROM pg_class WHERE oid = 't0'::regclass                             | t0
+          SELECT format_type(atttypid, -1) FROM pg_attribute WHERE attrelid = 't2'::regclass | t2
+          SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 't3'::regclass | t0 t3
+          SELECT obj_description('t1'::regclass)                                        | t1
           SELECT * FROM pg_tables WHERE tablename = 't1' OR tablename = 't2'   | t0 t1 t2 t3 t4
           SELECT * FROM pg_tables WHERE tablename NOT LIKE 't1'                | t0 t1 t2 t3 t4
           SELECT * FROM pg_tables a, pg_tables b WHERE a.tablename = 't1'      | t0 t1 t2 t3 t4

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
@@ -366,6 +367,14 @@ final class StatementAnalyzerTest {
   }
 
   @Test
+  void findsRangesUnderASchemaItWasNotToldOf() throws Exception {
+    writer.execute("CREATE TABLE fresh (id INTEGER PRIMARY KEY)");
+
+    assertThat(analyzer.ranges("DELETE FROM fresh").isOpaque()).isFalse();
+    assertThat(analyzer.rangesIfKnown("DELETE FROM fresh")).isNull();
+  }
+
+  @Test
   void doesNotRememberAnswersAboutASchemaItWasNotToldOf() throws Exception {
     writer.execute("ALTER TABLE t ADD COLUMN y");
 
@@ -455,8 +464,8 @@ final class StatementAnalyzerTest {
     AnalysisCache cache = new AnalysisCache(1);
     Analysis answer = new Analysis(List.of());
     for (int i = 0; i < 5 * AnalysisCache.ANSWERS_MAX; i++) {
-      cache.put(Fact.analysis(ClientDialect.LOCKSTEP), "SELECT " + i, answer);
-      assertThat(cache.get(Fact.analysis(ClientDialect.LOCKSTEP), "SELECT 0"))
+      cache.put(Fact.analysis(ClientOptions.of(ClientDialect.LOCKSTEP)), "SELECT " + i, answer);
+      assertThat(cache.get(Fact.analysis(ClientOptions.of(ClientDialect.LOCKSTEP)), "SELECT 0"))
           .as("kept because it is used")
           .isNotNull();
     }

@@ -325,13 +325,38 @@ final class TreePrinter {
 
   private void addDefinitions() {
     add(Definition.Feed.class, Definition.Feed::text);
-    add(Definition.CreateTableAs.class, n -> join(create("TABLE", n.head()), "AS", n.query()));
+    add(
+        Definition.CreateTableAs.class,
+        n ->
+            join(
+                create("TABLE", n.head()),
+                names("(%s)", n.columns()),
+                "AS",
+                n.query(),
+                when(!n.withData(), "WITH NO DATA")));
     add(
         Definition.CreateVirtualTable.class,
         n -> join(create("VIRTUAL TABLE", n.head()), "USING", name(n.module()), n.arguments()));
     add(
         Definition.CreateView.class,
         n -> join(create("VIEW", n.head()), names("(%s)", n.columns()), "AS", n.query()));
+    add(
+        Definition.CreateMaterializedView.class,
+        n ->
+            join(
+                create("MATERIALIZED VIEW", n.head()),
+                names("(%s)", n.columns()),
+                "AS",
+                n.query(),
+                when(!n.withData(), "WITH NO DATA")));
+    add(
+        Definition.Refresh.class,
+        n ->
+            join(
+                "REFRESH MATERIALIZED VIEW",
+                when(n.concurrently(), "CONCURRENTLY"),
+                n.name(),
+                when(!n.withData(), "WITH NO DATA")));
     add(Definition.CreateIndex.class, this::index);
     add(
         Definition.CreateEnum.class,

@@ -23,10 +23,10 @@ class PostgresDialectExtensionIT {
   private static void createSchema(DataSource dataSource) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE SCHEMA IF NOT EXISTS app");
+      statement.execute("CREATE SCHEMA app");
       statement.execute(
           "CREATE TABLE app.invoice (Id SERIAL PRIMARY KEY, Sent DATE DEFAULT now())");
-      statement.execute("INSERT INTO invoice DEFAULT VALUES");
+      statement.execute("INSERT INTO app.invoice DEFAULT VALUES");
     }
   }
 
@@ -44,7 +44,7 @@ class PostgresDialectExtensionIT {
   private static void assertActsAsPostgres(Connection connection) throws SQLException {
     assertThat(connection.getMetaData().getDatabaseProductName()).isEqualTo("PostgreSQL");
     try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("SELECT count(*), max(id) FROM invoice")) {
+        ResultSet rows = statement.executeQuery("SELECT count(*), max(id) FROM app.invoice")) {
       assertThat(rows.next()).isTrue();
       assertThat(rows.getObject("count")).isEqualTo(1L);
       assertThat(rows.getObject("max")).isEqualTo(1);

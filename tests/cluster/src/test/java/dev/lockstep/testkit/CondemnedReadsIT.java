@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody reads the wrong row of a node that has diverged, also not those who take any state. */
+/**
+ * No client reads the wrong row of a diverged node, not even with {@code readConsistency=local}.
+ */
 @Tag("slow")
 final class CondemnedReadsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -56,7 +58,10 @@ final class CondemnedReadsIT {
     cluster.close();
   }
 
-  /** Condemned for as long as it is cut off: it takes no state that its log has not come to. */
+  /**
+   * Condemns the node's state. While the node is cut off it stays condemned, because it installs no
+   * state that is ahead of its log.
+   */
   private void condemn() throws SQLException {
     cluster.partition(wrong);
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());

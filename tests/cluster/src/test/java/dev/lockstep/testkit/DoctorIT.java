@@ -72,7 +72,8 @@ final class DoctorIT {
           .contains("clients port " + taken.getLocalPort() + " at 127.0.0.1 is in use")
           .contains("0 bad, 1 warning");
     }
-    // As Debian has a machine's own name; nobody is asked at the other address.
+    // The node's own name resolves to loopback, as a host name does on Debian. The other address is
+    // not contacted.
     Path hidden =
         Files.writeString(
             directory.resolve("hidden.properties"),

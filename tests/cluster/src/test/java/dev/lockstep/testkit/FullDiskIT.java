@@ -48,7 +48,10 @@ final class FullDiskIT {
   private final Map<String, SmallDisk> disks = new TreeMap<>();
   private LocalCluster cluster;
 
-  /** A JVM keeps in use what it loads from the directory of its first node: none on these disks. */
+  /**
+   * The JVM keeps the libraries open that it loads from its first node's directory, so start that
+   * node outside the small disks.
+   */
   @BeforeAll
   static void loadLibraries(@TempDir Path directory) throws Exception {
     LocalCluster.start(directory, 1).close();
@@ -200,7 +203,7 @@ final class FullDiskIT {
         Connection reader = connect("?readConsistency=local")) {
       createTable(connection);
       insert(connection, 1_000);
-      // More than is kept free, but less than the next write takes.
+      // Leave more room than the node's reserve, but less than the next write needs.
       disk.fill(4 * MIB);
       assertThatThrownBy(() -> insert(connection, 8 * MIB))
           .hasMessageContaining("the write was not applied")
@@ -235,7 +238,7 @@ final class FullDiskIT {
             () ->
                 cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
                     == 1);
-    // More than is kept free, but less than the state.
+    // Leave more room than the node's reserve, but less than a copy of the state needs.
     disk.fill(20 * MIB);
     Path former = cluster.stateFile("n3");
     long bytes = Files.size(former);
@@ -267,7 +270,8 @@ final class FullDiskIT {
     try (Connection connection = connect("")) {
       createTable(connection);
       insert(connection, 1_000);
-      // More than is kept free, and less than one write needs beside the log's open segment.
+      // Leave more room than the node's reserve, but less than one write needs beside the log's
+      // open segment.
       disk.fill(6 * MIB);
       CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(() -> tryInsert(12 * MIB));
       await().atMost(PATIENCE).until(() -> cluster.leader().isEmpty() || write.isDone());
@@ -283,7 +287,7 @@ final class FullDiskIT {
     }
   }
 
-  /** Whether it was applied; not if it was refused for lack of room. */
+  /** Returns true if the insert was applied, and false if it was refused for lack of room. */
   private boolean tryInsert(int bytes) {
     try (Connection connection = connect("?failoverTimeout=60s")) {
       insert(connection, bytes);
@@ -307,12 +311,12 @@ final class FullDiskIT {
       createTable(connection);
       disks.get(first).fill(2 * MIB);
       await().atMost(PATIENCE).until(() -> !full(cluster.status(first)).isEmpty());
-      // No exception: the leadership goes to a member with room.
+      // The insert succeeds, because the leadership moves to a member with room.
       insert(connection, 100_000);
       String second = cluster.awaitLeader(PATIENCE);
       assertThat(second).isNotEqualTo(first);
       insert(connection, 100_000);
-      // It is not given entries that it has no room for, and stays a follower.
+      // The full node gets no entries that it has no room for, and stays a follower.
       assertThat(full(cluster.status(first))).isNotEmpty();
       assertThat(cluster.status(first).healthy()).isTrue();
       assertThat(cluster.status(first).appliedIndex())
@@ -414,6 +418,29 @@ final class FullDiskIT {
     }
     for (SmallDisk disk : disks.values()) {
       disk.empty();
+    }
+  }
+
+  @Test
+  void processStartsOnADiskWithoutRoomForSqlitesLibrary() throws Exception {
+    SmallDisk disk = mount("n1", "n1", 200);
+    try (ProcessCluster process = ProcessCluster.start(directory, 1)) {
+      process.awaitLeader(PATIENCE);
+      try (Connection connection = DriverManager.getConnection(process.jdbcUrl())) {
+        createTable(connection);
+        insert(connection, 1_000);
+      }
+      process.stop("n1");
+      disk.fill(MIB / 2);
+
+      process.start("n1");
+
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !process.process("n1").isAlive() || process.leader().isPresent());
+      try (Connection connection = DriverManager.getConnection(process.jdbcUrl())) {
+        assertThat(count(connection)).isEqualTo(1);
+      }
     }
   }
 

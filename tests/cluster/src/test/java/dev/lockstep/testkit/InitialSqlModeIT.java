@@ -26,18 +26,22 @@ final class InitialSqlModeIT {
   @TempDir private Path directory;
 
   @Test
-  void firstClientOfANewClusterWithUsersFindsTheStandardMode() throws Exception {
+  void firstClientOfANewClusterWithUsersFindsTheModeAndTheCollation() throws Exception {
     NodeSecurity users =
         new NodeSecurity(null, new Secret("the-secret-of-the-nodes"), new Secret("a"), true);
     try (LocalCluster cluster =
             LocalCluster.start(
-                directory, 3, node -> node.withSecurity(users).withStandardMode(true));
+                directory,
+                3,
+                node -> node.withSecurity(users).withStandardMode(true).withCollation("de-x-icu"));
         Connection connection =
             await()
                 .atMost(Duration.ofMinutes(5))
                 .ignoreExceptions()
                 .until(() -> connect(cluster), Objects::nonNull)) {
       assertThat(connection.getClientInfo("sqlMode")).isEqualTo("standard");
+      assertThat(connection.createStatement().executeQuery("SELECT 1 WHERE 'ä' < 'B'").next())
+          .isTrue();
     }
   }
 

@@ -50,7 +50,7 @@ final class PeerTlsIT {
     certificates.get("n3").readIfChanged();
 
     awaitLeaderKnownAt("n3");
-    // Everybody's is renewed, and all that was connected goes on.
+    // Renewing the certificates of all nodes keeps the open connections working.
     for (String node : cluster.running()) {
       authority.node(filesOf(node), node);
       certificates.get(node).readIfChanged();

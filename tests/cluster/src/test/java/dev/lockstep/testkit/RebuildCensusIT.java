@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node has taken for one rebuild after another it has given back when they are over. */
+/** Repeated rebuilds of a node leak no threads, file descriptors or files. */
 @Tag("slow")
 final class RebuildCensusIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -39,7 +39,7 @@ final class RebuildCensusIT {
    */
   private static final String COPIES = "/copies";
 
-  /** Pools of the JVM and of a node, which have more or fewer threads as there is more to do. */
+  /** The thread pools of the JVM and of a node whose size varies with the load. */
   private static final Set<String> POOLS =
       Set.of(
           "JRaft-Group-Default-Executor",
@@ -77,9 +77,10 @@ final class RebuildCensusIT {
     }
     String node =
         cluster.running().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
-    // What the JVM keeps for good, and the node for each generation, is there after the first.
+    // The first rebuild creates what the JVM keeps for good, and what the node keeps per
+    // generation.
     rebuild(node, 1);
-    // From now on the node keeps as many condemned states as it ever does.
+    // After the second rebuild, the node keeps its maximum number of condemned states.
     rebuild(node, 2);
     Census before = quietCensus();
 
@@ -92,7 +93,7 @@ final class RebuildCensusIT {
         .untilAsserted(
             () -> {
               Census after = census();
-              // Fewer if some were about to end.
+              // There may be fewer threads than before, if some were about to end.
               after
                   .threads()
                   .forEach(
@@ -102,7 +103,8 @@ final class RebuildCensusIT {
                               .isLessThanOrEqualTo(before.threads().getOrDefault(name, 0L)));
               assertThat(after.files()).isEqualTo(before.files());
               assertThat(after.open().keySet()).isEqualTo(before.open().keySet());
-              // A reader more or less is kept open by a pool; one for each rebuild is a leak.
+              // A pool may keep one reader more or less open, but one more for each rebuild is a
+              // leak.
               after
                   .open()
                   .forEach(
@@ -114,11 +116,11 @@ final class RebuildCensusIT {
   }
 
   /**
-   * What this process and the nodes have.
+   * The resources that this process and its nodes hold.
    *
-   * @param threads how many of each name
-   * @param open how many descriptors of each file
-   * @param files how many below the data directories of each name
+   * @param threads the number of threads by name
+   * @param open the number of descriptors by file
+   * @param files the number of files below the data directories, by name
    */
   private record Census(
       Map<String, Long> threads, Map<String, Long> open, Map<String, Long> files) {}
@@ -141,7 +143,7 @@ final class RebuildCensusIT {
     assertThat(cluster.leader()).isPresent();
   }
 
-  /** When all have applied the same, and nothing comes and goes any more. */
+  /** Takes a census once all nodes have applied the same entries and the counts are stable. */
   private Census quietCensus() throws IOException {
     await()
         .atMost(PATIENCE)
@@ -196,12 +198,12 @@ final class RebuildCensusIT {
     try {
       return Files.readSymbolicLink(descriptor).toString();
     } catch (IOException e) {
-      // Closed since it was listed.
+      // The descriptor was closed after it was listed.
       return "";
     }
   }
 
-  /** Numbers are those of generations, indexes, ports and threads; nodes keep theirs. */
+  /** Masks the numbers of generations, indexes, ports and threads, but not those of nodes. */
   private static String withoutNumbers(String name) {
     return name.replaceAll("(?<!/n)[0-9]+", "#");
   }

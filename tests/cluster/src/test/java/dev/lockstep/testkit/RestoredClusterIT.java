@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that begins with a file, and who has a say in it. */
+/** A cluster that is restored from a file, which nodes with empty directories must not outvote. */
 @Tag("slow")
 final class RestoredClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -95,7 +95,7 @@ final class RestoredClusterIT {
     assertThat(ContentComparison.firstDifference(files.get(0), files.get(2))).isEmpty();
   }
 
-  /** Somebody has started the others as if there was nothing: they are two of three. */
+  /** The other two nodes are started as founders of an empty cluster, and are a majority. */
   @Test
   void emptyNodesWithTheSameListDoNotOutvoteIt() throws Exception {
     for (int i = 1; i < 3; i++) {

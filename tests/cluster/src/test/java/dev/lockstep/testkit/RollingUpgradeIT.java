@@ -33,7 +33,7 @@ final class RollingUpgradeIT {
 
   @TempDir private Path directory;
 
-  /** What each node reads from its next start on. */
+  /** The newest log format that each node can read from its next start on. */
   private final Map<String, Integer> reads = new ConcurrentHashMap<>();
 
   @Test
@@ -56,7 +56,7 @@ final class RollingUpgradeIT {
         awaitWrites(writers);
         assertThat(agreed(cluster)).containsOnly(OLD);
 
-        // Another leader goes on, which knows nothing of what this one has asked.
+        // Force a new leader, which has not seen the formats that the nodes reported to this one.
         cluster.kill(second);
         startUpgraded(cluster, second);
         cluster.awaitMembers(PATIENCE, NODES);
@@ -68,7 +68,7 @@ final class RollingUpgradeIT {
         cluster.stop(oldLeader);
         awaitHeldBack(cluster, second, oldLeader + " does not answer");
         startUpgraded(cluster, oldLeader);
-        // While the format may just be raised.
+        // Kill this node at about the time when the format is raised.
         cluster.kill(second);
         awaitWrites(writers);
         startUpgraded(cluster, second);

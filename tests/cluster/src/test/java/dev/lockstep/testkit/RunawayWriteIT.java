@@ -33,7 +33,7 @@ final class RunawayWriteIT {
       "(SELECT max(x) FROM (WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM i) SELECT"
           + " x FROM i))";
 
-  /** Has fewer than a million operations, of which each tenth parses a document. */
+  /** Runs fewer than a million operations, but every tenth of them parses a JSON document. */
   private static final String FEW_SLOW_OPERATIONS =
       "UPDATE doc SET n = (SELECT count(*) FROM doc d WHERE json_extract(d.body, '$[0]') = doc.id)";
 
@@ -210,7 +210,7 @@ final class RunawayWriteIT {
     statement.setQueryTimeout(1);
     for (int i = 0; i < 12; i++) {
       try {
-        // Never ends if it begins with 3.
+        // The recursion never ends if the random start value is 3.
         statement.execute(
             "INSERT INTO drawn WITH i(x) AS (SELECT random() & 3 UNION ALL SELECT x + 1 FROM i"
                 + " WHERE x <> 2) SELECT max(x) FROM i");

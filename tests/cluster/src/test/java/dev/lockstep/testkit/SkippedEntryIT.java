@@ -46,7 +46,10 @@ final class SkippedEntryIT {
     }
   }
 
-  /** Of the stopped node: it may have written something of its own until then. */
+  /**
+   * Reads the applied index from a stopped node's file, since the node may add entries of its own
+   * until it stops.
+   */
   private static long appliedIndex(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement();

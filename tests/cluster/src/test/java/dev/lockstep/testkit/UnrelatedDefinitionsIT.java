@@ -104,6 +104,55 @@ final class UnrelatedDefinitionsIT {
     assertThat(value("SELECT balance + amount FROM account, entry")).isEqualTo(16);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ANALYZE", "CREATE INDEX ON apart (bin)"})
+  void aProgramOutlastsAnotherPlan(String change) throws SQLException {
+    execute(
+        migration,
+        """
+        ALTER TABLE apart ADD COLUMN kind TEXT DEFAULT 'a';
+        ALTER TABLE apart ADD COLUMN bin INT;
+        CREATE INDEX ON apart (kind, bin);
+        INSERT INTO apart (id, bin) SELECT i, i FROM generate_series(1, 60) AS i;
+        CREATE OR REPLACE PROCEDURE empty_bins(last int) LANGUAGE plpgsql AS $$ BEGIN
+          FOR n IN 1..last LOOP
+            BEGIN DELETE FROM apart WHERE bin = n; EXCEPTION WHEN others THEN RAISE; END;
+          END LOOP;
+        END $$
+        """);
+    execute(user, "CALL empty_bins(2)");
+    execute(
+        user,
+        "WITH gone AS (DELETE FROM apart WHERE bin = 7 RETURNING id)"
+            + " INSERT INTO entry (id, amount) SELECT id, id FROM gone");
+
+    execute(migration, change);
+    execute(user, DEPOSIT);
+    user.commit();
+
+    assertThat(value("SELECT count(*) FROM apart")).isEqualTo(57);
+    assertThat(value("SELECT amount FROM entry")).isEqualTo(7);
+  }
+
+  @Test
+  void aMigrationOutlastsTheFirstStatistics(@TempDir Path directory) throws Exception {
+    try (LocalCluster fresh = LocalCluster.start(directory, 1);
+        Connection own = DriverManager.getConnection(fresh.jdbcUrl() + "?dialect=postgresql15");
+        Connection other = DriverManager.getConnection(fresh.jdbcUrl() + "?dialect=postgresql15")) {
+      execute(own, "CREATE TABLE flag (state BOOLEAN); CREATE INDEX by_state ON flag (state)");
+      own.setAutoCommit(false);
+      execute(own, "INSERT INTO flag VALUES (true)");
+      execute(own, "ALTER INDEX by_state RENAME TO by_number");
+      execute(own, "ALTER TABLE flag ALTER state TYPE BIGINT USING 7");
+
+      execute(other, "ANALYZE");
+      execute(own, "UPDATE flag SET state = state + 1");
+      own.commit();
+
+      assertThat(value(other, "SELECT state FROM flag")).isEqualTo(8);
+    }
+  }
+
   @Test
   void ownDefinitionsOutlastAnother() throws SQLException {
     execute(user, "CREATE TABLE fresh (id SERIAL PRIMARY KEY, price DECIMAL(10,2))");
@@ -223,6 +272,38 @@ final class UnrelatedDefinitionsIT {
     assertThat(value("SELECT count(DISTINCT amount) FROM entry")).isEqualTo(deposits);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ANALYZE", "CREATE TABLE fresh (id INT); DROP TABLE fresh"})
+  void autocommitWriteWaitsForALockedRowWhileTheSchemaChanges(String change) throws Exception {
+    execute(user, "SELECT balance FROM account WHERE id = 1 FOR UPDATE");
+    Future<?> changed =
+        inBackground(
+            () -> {
+              for (int id = 1; id <= 100; id++) {
+                execute(migration, "INSERT INTO apart VALUES (" + id + ")");
+                execute(migration, change);
+                // The holder of the lock must not become idle for too long.
+                execute(user, "SELECT id FROM account WHERE id = 1");
+              }
+            });
+
+    try (Connection writer = open(true)) {
+      execute(writer, "SET lock_timeout = 1");
+      do {
+        assertThatExceptionOfType(SQLException.class)
+            .isThrownBy(() -> execute(writer, DEPOSIT))
+            .extracting(SQLException::getSQLState)
+            .isEqualTo("55P03");
+      } while (!changed.isDone());
+    } finally {
+      changed.get();
+    }
+
+    execute(user, DEPOSIT);
+    user.commit();
+    assertThat(value("SELECT balance FROM account")).isEqualTo(5);
+  }
+
   @Test
   void jobStaysShortBesideAMigrationAndSmallWriters() throws Exception {
     String leader = cluster.awaitLeader(TIMEOUT);
@@ -237,9 +318,11 @@ final class UnrelatedDefinitionsIT {
               } while (!worked.isDone());
             });
     Future<Integer> writer = clients.submit(() -> depositUntil(worked));
-    try {
+    try (Statement job = user.createStatement()) {
+      // On a slow machine, the job may keep the others waiting for longer than the default allows.
+      job.setQueryTimeout((int) TIMEOUT.toSeconds());
       for (int id = 1; id <= 150; id++) {
-        execute(user, "INSERT INTO apart VALUES (" + id + ")");
+        job.execute("INSERT INTO apart VALUES (" + id + ")");
         assertThat(value(user, "SELECT id FROM apart WHERE id = " + id)).isEqualTo(id);
       }
     } finally {

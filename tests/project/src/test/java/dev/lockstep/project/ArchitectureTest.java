@@ -25,7 +25,10 @@ final class ArchitectureTest {
   private static final JavaClasses CLASSES = ProjectClasses.ALL;
   private static final String SQL = "dev.lockstep.sql.";
 
-  /** Stands beside its configuration, where programs import it, but is above the node's parts. */
+  /**
+   * The node's facade shares a package with its configuration, where programs import both, but it
+   * ranks above the node's parts.
+   */
   private static final DescribedPredicate<JavaClass> NODE_FACADE =
       JavaClass.Predicates.belongToAnyOf(LockstepNode.class);
 
@@ -83,12 +86,14 @@ final class ArchitectureTest {
       "runtime.compute",
       "runtime.regex",
       "runtime.format",
+      "runtime.inverted",
       "runtime.function",
       "facts.bytecode",
       "runtime.system",
       "runtime.connection",
       "runtime.feed",
       "runtime.trigger",
+      "runtime.index",
       // What the stages hand each other.
       "syntax",
       "syntax.routine",
@@ -110,6 +115,7 @@ final class ArchitectureTest {
       "pipeline.standard",
       // Definitions, and the folding of routines into statements.
       "ddl.hint",
+      "resolve",
       "ddl.type",
       "routine.variable",
       "routine.fold",
@@ -130,6 +136,7 @@ final class ArchitectureTest {
       "routine.trigger",
       "routine.procedure",
       "routine.block",
+      "routine.step",
       // What drives the stages.
       "pipeline.explain",
       "pipeline",
@@ -192,6 +199,37 @@ final class ArchitectureTest {
   void serverKnowsTheProtocolAndTheSqlLayerOnly() {
     noOtherModuleFrom("dev.lockstep.server..", "dev.lockstep.protocol..", "dev.lockstep.sql..")
         .check(CLASSES);
+  }
+
+  @Test
+  void importerKnowsNeitherTheServerNorTheCommandLine() {
+    onlyTheJdkAnd(
+            "dev.lockstep.importer..",
+            "dev.lockstep.jdbc..",
+            "dev.lockstep.protocol..",
+            "dev.lockstep.sql..",
+            "org.sqlite..")
+        .check(CLASSES);
+  }
+
+  /** The importer's packages from the ground up. Its root package is above them all. */
+  @Test
+  void packagesOfTheImporterUseOnlyLowerOnes() {
+    String[] floors = {
+      ".api",
+      ".shared",
+      ".core",
+      ".dialect",
+      ".dumpformat",
+      ".csv",
+      ".sqlite",
+      ".own",
+      ".foreign",
+      ".postgres",
+      ".script",
+      ""
+    };
+    checkFloors("dev.lockstep.importer", floors);
   }
 
   @Test
@@ -344,7 +382,9 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             DescribedPredicate.not(resideInAnyPackage(packages))
-                .and(DescribedPredicate.not(resideInAnyPackage("java..", "javax.."))))
+                .and(
+                    DescribedPredicate.not(
+                        resideInAnyPackage("java..", "javax..", "org.xml.sax.."))))
         .allowEmptyShould(true);
   }
 

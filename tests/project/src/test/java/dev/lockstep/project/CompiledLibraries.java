@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class CompiledLibraries {
   private static final Set<String> UNPUBLISHED =
-      Set.of("benchmarks", "distribution", "examples", "tests");
+      Set.of("benchmarks", "distribution", "examples", "importer", "tests");
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
   private static final Pattern HEADER =
       Pattern.compile("(.*?(?:class|interface)) [\\w.$]+(.*?) ?\\{");

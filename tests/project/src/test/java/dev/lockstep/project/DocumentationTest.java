@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the documents tell their readers to type exists. */
+/** The commands, options and names that the documents tell readers to type exist. */
 final class DocumentationTest {
   /** Tests run in the directory of their module. */
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
@@ -79,6 +79,11 @@ final class DocumentationTest {
       requireOptions(command, command);
       return;
     }
+    if (command.startsWith("git clone ")) {
+      String address = command.split(" ", -1)[2];
+      assertThat(ROOT.resolve("pom.xml")).content().contains(">scm:git:" + address + "<");
+      return;
+    }
     Path script = ROOT.resolve(program);
     assertThat(script).isExecutable();
     // ManualTest checks the options of lockstep against the program itself.
@@ -103,7 +108,10 @@ final class DocumentationTest {
     assertThat(ROOT.resolve(".ci/run")).content().contains("\nbuild ./mvnw verify\n");
   }
 
-  /** A reader pastes them: the versions are those that the project is tested with. */
+  /**
+   * Readers paste these coordinates, so their versions must be those that the project is tested
+   * with.
+   */
   @Test
   void mavenCoordinatesAreThoseOfTheProject() throws IOException {
     Map<String, String> managed = versions(Files.readString(ROOT.resolve("pom.xml")));
@@ -184,7 +192,7 @@ final class DocumentationTest {
           files
               .filter(file -> file.toString().endsWith(".md"))
               .filter(file -> !file.startsWith(docs.resolve("internals")))
-              .filter(file -> !file.endsWith("UPGRADING.md"))
+              .filter(file -> !file.endsWith("UPGRADING.md") && !file.endsWith("OLD-VERSIONS.md"))
               // A measured figure names the version that it was measured with.
               .filter(file -> !file.endsWith("BENCHMARKS.md"))
               .toList();
@@ -227,7 +235,7 @@ final class DocumentationTest {
   }
 
   private static Map<String, String> properties(String pom) {
-    Map<String, String> properties = new HashMap<>(Map.of("project.version", "0.4.0"));
+    Map<String, String> properties = new HashMap<>(Map.of("project.version", "0.5.0"));
     Matcher found = PROPERTY.matcher(pom);
     while (found.find()) {
       properties.put(found.group(1), found.group(2));
@@ -235,7 +243,7 @@ final class DocumentationTest {
     return properties;
   }
 
-  /** By group and artifact; properties are replaced by their values. */
+  /** Returns a POM's versions by group and artifact, with properties replaced by their values. */
   private static Map<String, String> versions(String pom) {
     Map<String, String> properties = properties(pom);
     Map<String, String> versions = new HashMap<>();

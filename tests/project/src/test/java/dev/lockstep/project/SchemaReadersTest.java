@@ -21,34 +21,32 @@ final class SchemaReadersTest {
   private static final Pattern QUERY =
       Pattern.compile(
           "(FROM|JOIN) (main\\.)?sqlite_(schema|master)|(pragma_|PRAGMA (main\\.)?)"
-              + "(table_|index_|foreign_key_list)|StoredDefinition\\.(ofTypes|tables)\\("
-              + "|WrittenTexts\\.find\\(");
+              + "(table_|index_|foreign_key_list)|StoredDefinition\\.ofTypes\\(");
 
   private static final List<String> EXCEPTIONS =
       List.of(
-          // They need what only SQLite knows: views' columns, root pages, and its own indexes.
+          // These classes need what only SQLite knows: views' columns, root pages, and its own
+          // indexes.
           "AccessSchema",
+          "AffinityTypes",
+          "KnownNames",
           "PlanNames",
           "SchemaCopy",
           "SqliteCompiler",
           "TableLayout",
           "TableReader",
-          // They serve SQLite's mode, or the switch from it.
-          "AffinityTypes",
-          "ModeSwitch",
-          // They write SQL that reads the schema when it runs.
+          "TableSamples",
+          // These classes also serve SQLite's mode, whose tables the parser may not understand.
+          "InsertTarget",
+          "MissingParent",
+          // These classes write or recognise SQL that reads the schema when it runs.
           "DroppedObject",
           "Recompilation",
+          "ReleasedReplicas",
           "SchemaQuery",
           "TableDefinition",
-          // They could use the model.
-
-          "ExportedTexts",
-          "InsertTarget",
-          "KnownNames",
-          "MissingParent",
-          "RandomNames",
-          "SystemStatements");
+          // Replicas execute this class.
+          "RandomNames");
 
   @Test
   void noFurtherClassesQuerySqlitesSchema() throws IOException {

@@ -25,6 +25,7 @@ final class SampleTraffic implements JsonContent, AutoCloseable {
 
   private final OrderLedger ledger = new OrderLedger();
   private final OrderTable table;
+  private final long startedNanos = System.nanoTime();
   private final Thread thread = DaemonThreads.create("lockstep-traffic", this::run);
 
   private volatile boolean stopping;
@@ -129,6 +130,8 @@ final class SampleTraffic implements JsonContent, AutoCloseable {
     long waitNanos = running && acknowledged > 0 ? System.nanoTime() - answeredNanos : 0;
     json.writeStartObject();
     json.writeStringField("state", running ? (stopping ? "stopping" : "running") : "stopped");
+    json.writeNumberField(
+        "ageMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
     json.writeNumberField("acknowledged", acknowledged);
     json.writeNumberField("failed", failed);
     json.writeNumberField("checked", latest.checked());

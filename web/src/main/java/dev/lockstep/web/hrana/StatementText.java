@@ -243,7 +243,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       return switch (word) {
         case "BEGIN" -> Verb.BEGIN;
         case "COMMIT", "END" -> Verb.COMMIT;
-        case "ROLLBACK" -> Verb.ROLLBACK;
+        case "ROLLBACK", "ABORT" -> Verb.ROLLBACK;
         case "SELECT", "VALUES" -> Verb.SELECT;
         case "INSERT", "REPLACE" -> Verb.INSERT;
         case "UPDATE", "DELETE", "MERGE" -> Verb.UPDATE_OR_DELETE;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.cli.Main;
+import dev.lockstep.server.health.ProblemKind;
 import dev.lockstep.server.node.CheckOptions;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeLimits;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console of three nodes with users. The browser's steps are in {@code src/test/console}. */
@@ -113,6 +115,7 @@ final class ConsoleIT {
   void computationsOfThePagesAreRight() throws Exception {
     findProgram("console-tools");
     runScript("data.test.js", "");
+    runScript("manual.test.js", "");
   }
 
   @Test
@@ -134,6 +137,19 @@ final class ConsoleIT {
       }
     }
     assertThat(Main.commandLine().execute("restore", directory + "/shop.db", "--verify")).isZero();
+  }
+
+  @Test
+  void dailyWorkWithTwoSchemasCanBeDoneInChromium() throws Exception {
+    String chromium = findBrowser();
+    try (LocalCluster node = LocalCluster.start(directory.resolve("open"), 1)) {
+      node.awaitLeader(PATIENCE);
+      try (Connection connection = DriverManager.getConnection(node.jdbcUrl());
+          WebPort port = TestPorts.open(node)) {
+        execute(connection, "ALTER DATABASE SET sql_mode = standard");
+        runScript("daily-work.test.js", chromium, port);
+      }
+    }
   }
 
   /** Outlasts the time limit for locks, however long the browser takes to start. */
@@ -169,6 +185,15 @@ final class ConsoleIT {
   @ValueSource(strings = {"console/lib", "console/none.js", "console/%2e%2e/console/main.js"})
   void onlyTheFilesOfTheConsoleAreServed(String path) throws Exception {
     assertThat(send(request(path)).statusCode()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void runbookOfAProblemIsServedFromTheManual(ProblemKind kind) throws Exception {
+    String page = kind.runbook().split("#", 2)[0];
+
+    assertThat(send(request("console/" + page)).body())
+        .isEqualTo(Files.readString(Path.of("..", page)));
   }
 
   @ParameterizedTest
@@ -235,6 +260,10 @@ final class ConsoleIT {
   }
 
   private static void runScript(String name, String chromium) throws Exception {
+    runScript(name, chromium, web);
+  }
+
+  private static void runScript(String name, String chromium, WebPort port) throws Exception {
     Path output = directory.resolve(name + ".txt");
     ProcessBuilder builder =
         new ProcessBuilder("node", "--test-reporter=spec", "src/test/console/" + name);
@@ -245,7 +274,7 @@ final class ConsoleIT {
                 "CHROMIUM",
                 chromium,
                 "CONSOLE_URL",
-                web.uri().toString(),
+                port.uri().toString(),
                 "PASSWORD",
                 PASSWORD,
                 "MARKUP",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/** The proof must notice what it is there to notice: shown on plain SQLite files. */
+/** Checks on plain SQLite files that the proof detects lost, doubled and damaged data. */
 @Tag("slow")
 final class ProofIT {
   private static final int ORDERS = 20;

@@ -44,7 +44,10 @@ final class MusicShopIT {
   private static final int TRACKS = 22;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** An election while the instances start would make the follower that they read at lead. */
+  /**
+   * The election timeout is long, because an election while the instances start could turn the
+   * follower from which they read into the leader.
+   */
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
       LockstepExtension.threeNodes()
@@ -137,7 +140,7 @@ final class MusicShopIT {
         .isEmpty();
   }
 
-  /** While deliveries change the stock under them, which has transactions run again. */
+  /** Concurrent deliveries change the stock, so that some order transactions have to be retried. */
   @Test
   @Order(2)
   void acknowledgedOrdersAreThereOnceWhenTheLeaderIsLost(Connection connection) throws Exception {
@@ -173,7 +176,7 @@ final class MusicShopIT {
     }
   }
 
-  /** Waits for more than so many; less if somebody has failed, or is done. */
+  /** Waits until more than {@code count} orders are acknowledged, or a task has ended or failed. */
   private static void awaitOrders(
       int count, Queue<String> acknowledged, List<Future<Integer>> work) {
     await()
@@ -194,7 +197,7 @@ final class MusicShopIT {
     };
   }
 
-  /** Delivers tracks until all orders are placed; gives how many. */
+  /** Delivers tracks until all orders are placed, and returns how many it has delivered. */
   private static Callable<Integer> deliveries(Queue<String> acknowledged) {
     return () -> {
       try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl());

@@ -74,7 +74,9 @@ record ArchiveMoment(
     public void applied(AppliedState state) {
       progress.at(
           "applying log entries",
-          ": at index " + state.index() + ", " + Instant.ofEpochMilli(state.clockMillis()));
+          ": at index "
+              + state.index()
+              + (state.clockMillis() == 0 ? "" : ", " + Instant.ofEpochMilli(state.clockMillis())));
     }
 
     @Override

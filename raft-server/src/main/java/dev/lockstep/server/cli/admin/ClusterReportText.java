@@ -185,14 +185,16 @@ public final class ClusterReportText {
   }
 
   private static String json(Problem problem) {
-    return "{\"kind\":%s,\"severity\":%s,\"node\":%s,\"database\":%s,\"cause\":%s,\"nextStep\":%s}"
+    return ("{\"kind\":%s,\"severity\":%s,\"node\":%s,\"database\":%s,\"cause\":%s,"
+            + "\"nextStep\":%s,\"runbook\":%s}")
         .formatted(
             quoted(problem.kind().id()),
             quoted(problem.severity().id()),
             problem.node().isEmpty() ? "null" : quoted(problem.node()),
             problem.database().isEmpty() ? "null" : quoted(problem.database()),
             quoted(problem.cause()),
-            quoted(problem.nextStep()));
+            quoted(problem.nextStep()),
+            quoted(problem.kind().runbook()));
   }
 
   private static String databasesField(List<DatabaseRow> databases) {

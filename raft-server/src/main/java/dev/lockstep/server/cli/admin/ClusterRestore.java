@@ -92,7 +92,7 @@ record ClusterRestore(
     String formerFirst = all.get(0).name();
     if (!except.contains(formerFirst) && !formerFirst.equals(destination.firstDatabase())) {
       progress.tell(
-          "%s is a further database here, so its superusers do not administer the cluster"
+          "%s is an additional database here, so its superusers do not administer the cluster"
               .formatted(formerFirst));
     }
     progress.done(done == 1 ? "1 database is restored" : done + " databases are restored");

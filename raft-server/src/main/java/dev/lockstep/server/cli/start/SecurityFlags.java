@@ -129,7 +129,7 @@ final class SecurityFlags {
       return new NodeSecurity(
           any ? NodeTls.open(new TlsFiles(certificate, key, authority)) : null,
           clusterSecret == null ? null : Secret.read(clusterSecret),
-          adminPassword == null ? null : Secret.read(adminPassword),
+          adminPassword == null ? null : Secret.readNewPassword(adminPassword),
           !insecure && (any || clusterSecret != null || adminPassword != null));
     } catch (TlsException e) {
       throw e;

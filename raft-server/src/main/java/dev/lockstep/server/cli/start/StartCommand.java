@@ -100,6 +100,15 @@ public final class StartCommand implements Callable<Integer> {
   private SqlModeFlag sqlMode;
 
   @Option(
+      names = "--collation",
+      defaultValue = NodeConfig.DEFAULT_COLLATION,
+      paramLabel = "NAME",
+      description =
+          "Order of texts in a new database, such as und-x-icu. The same on all nodes. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private String collation;
+
+  @Option(
       names = "--bind",
       defaultValue = "",
       paramLabel = "ADDRESS",
@@ -318,6 +327,7 @@ public final class StartCommand implements Callable<Integer> {
           membership
               .node(spec.commandLine(), data, secured, bind)
               .withStandardMode(sqlMode == SqlModeFlag.STANDARD)
+              .withCollation(collation)
               .withBindHost(bind)
               .withNodeBind(nodeBind)
               .withElectionTimeoutMillis(electionTimeoutMillis)

@@ -11,9 +11,11 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.scram.ChannelBinding;
 import dev.lockstep.protocol.scram.ScramClient;
+import dev.lockstep.protocol.scram.ScramPassword;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.history.HistoryReport;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.Secret;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -101,6 +103,14 @@ public final class AdminClient implements Closeable {
       SSLHandshakeException told = new SSLHandshakeException(CertificateFailure.reason(e));
       told.initCause(e);
       throw told;
+    } catch (RefusedException e) {
+      client.close();
+      String password = login.password() == null ? "" : login.password().text();
+      if (!new ScramPassword(password).mayFailByMark(e.failure.sqlState())) {
+        throw e;
+      }
+      Secret unmarked = new Secret(ScramPassword.withoutMark(password));
+      return open(login.with(unmarked), address, database, timeoutMillis, properties);
     } catch (IOException | RuntimeException e) {
       client.close();
       throw e;

@@ -173,7 +173,7 @@ public final class MemberChanges implements Membership {
     }
   }
 
-  /** Moves the further databases off a node, provided that the node could then be removed. */
+  /** Moves the additional databases off a node, provided that the node could then be removed. */
   private void evacuate(String id, boolean force) throws MemberChangeException {
     if (config.databaseId().isEmpty()
         && first.cluster().hasFurther()

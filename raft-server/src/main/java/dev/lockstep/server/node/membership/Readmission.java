@@ -187,7 +187,7 @@ public final class Readmission {
       throw new IOException("another copy has taken this one's place as " + former.id());
     }
     if (former.role() != Role.LEAVING) {
-      // The node does not run on a successor's directory, which further databases may need.
+      // The node does not run on a successor's directory, which additional databases may need.
       admission.askForRemoval(known, former, members.replacement().isEmpty());
     }
   }

@@ -15,6 +15,7 @@ import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
+import dev.lockstep.server.node.runtime.NewCluster;
 import dev.lockstep.server.placement.Action;
 import dev.lockstep.server.placement.CopyReport;
 import dev.lockstep.server.placement.CopyReport.Flag;
@@ -23,6 +24,7 @@ import dev.lockstep.server.placement.NodePlan;
 import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.file.PlainFileMode;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
@@ -41,7 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Reports on this node's copies of further databases, and carries out actions. Thread-safe. */
+/** Reports on this node's copies of additional databases, and carries out actions. Thread-safe. */
 final class LocalCopies {
   private static final int ANSWER_MILLIS = 15_000;
   private static final long LONG_WORK_MILLIS = 500;
@@ -297,6 +299,10 @@ final class LocalCopies {
     }
   }
 
+  private static NewCluster.Content emptyFile(DatabaseEntry.Origin origin) {
+    return file -> PlainFileMode.createEmpty(file, origin.standardMode(), origin.collation());
+  }
+
   private void found(Action.Found found) throws IOException {
     founded.add(found.id());
     String token = found.origin().upload();
@@ -305,7 +311,7 @@ final class LocalCopies {
           found.name(),
           found.id(),
           found.origin().standardMode(),
-          token.isEmpty() ? null : file -> takeUpload(token, file));
+          token.isEmpty() ? emptyFile(found.origin()) : file -> takeUpload(token, file));
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       String why = String.valueOf(e.getMessage());
       problems.put(found.id(), why.substring(0, Math.min(why.length(), PROBLEM_CHARACTERS_MAX)));

@@ -64,7 +64,8 @@ public final class ComponentOptions {
             limits.work().slowStatementParameters()),
         config.security().loginOptions(),
         config.readLease(),
-        config.standardMode());
+        config.standardMode(),
+        config.collation());
   }
 
   static ListenerOptions listener(NodeConfig config) {

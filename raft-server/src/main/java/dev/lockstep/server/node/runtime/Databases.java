@@ -20,6 +20,7 @@ import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.runtime.value.Collation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -266,7 +267,9 @@ public final class Databases {
   public HostedDatabase found(
       String name, String id, boolean standardMode, NewCluster.Content content) throws IOException {
     NewCluster.Content initial =
-        content != null ? content : file -> PlainFileMode.createEmpty(file, standardMode);
+        content != null
+            ? content
+            : file -> PlainFileMode.createEmpty(file, standardMode, Collation.C);
     return add(name, id, directory -> NewCopy.found(config, directory, name, id, initial));
   }
 

@@ -43,7 +43,7 @@ public final class QuorumLossRecovery {
    * @param appliedIndex the last log index applied to the database; the log may have later entries
    * @param unfinishedIndex the index of the entry that was being applied when the process ended; 0
    *     if none
-   * @param further the further databases that its catalog lists
+   * @param further the additional databases that its catalog lists
    */
   public record Survivor(
       String node,

@@ -19,6 +19,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.index.IndexBuilds;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import java.io.IOException;
@@ -32,7 +33,7 @@ import java.util.Optional;
 
 /**
  * Converts a database file into the initial state of a new cluster. The members, client sessions,
- * named locks and further databases of any previous cluster are dropped.
+ * named locks and additional databases of any previous cluster are dropped.
  */
 public final class InitialState {
   /**
@@ -95,6 +96,13 @@ public final class InitialState {
           connection.raiseFormat(
               Math.min(FirstFormat.FEED_MIGRATIONS, options.formatMax()), RandomKey.draw());
         }
+        if (options.formatMax() >= FirstFormat.INVERTED_INDEXES
+            && !connection.invertedIndexes().declared().isEmpty()) {
+          // A plain file has no postings. Members of an older format would not keep them.
+          connection.raiseFormat(FirstFormat.INVERTED_INDEXES, RandomKey.draw());
+          connection.writer().offerFunctions(FirstFormat.INVERTED_INDEXES);
+          connection.invertedIndexes().reconcile();
+        }
         // A snapshot must refer to a log entry, and log indexes start at 1.
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));
       }
@@ -138,6 +146,9 @@ public final class InitialState {
         row.setString(2, options.database());
         row.setLong(3, FIRST_TERM);
         row.execute();
+      }
+      if (hasTable(statement, IndexBuilds.TABLE)) {
+        statement.execute(IndexBuilds.RETIRE_ALL);
       }
       // Restart the change feeds, because their consumers may have seen changes that the restored
       // database does not contain.

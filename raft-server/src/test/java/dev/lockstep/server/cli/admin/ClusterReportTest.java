@@ -190,8 +190,8 @@ final class ClusterReportTest {
   }
 
   /**
-   * @param aheadMillis of whoever asks
-   * @param databaseAheadMillis time of the database before the node's
+   * @param aheadMillis how far the node's clock is ahead of the clock of the asking client
+   * @param databaseAheadMillis how far the database's time is ahead of the node's clock
    */
   private static MemberStatus clocks(String id, long aheadMillis, long databaseAheadMillis) {
     return member(
@@ -215,7 +215,7 @@ final class ClusterReportTest {
             "Features of format 2 are not available, and the cluster stays at format 1, until all"
                 + " nodes can read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them,"
                 + " or remove them.");
-    // It is raised within seconds.
+    // Once all nodes can read the format, it is raised within seconds, so there is no problem.
     assertThat(problems(report(leader, upgraded))).isEmpty();
   }
 
@@ -241,6 +241,7 @@ final class ClusterReportTest {
         .contains(
             "{\"kind\":\"node-down\",\"severity\":\"warning\",\"node\":\"n3\",\"database\":null,\"cause\":\"n3"
                 + " does not answer at db3:7400: Connection refused.\",\"nextStep\":\"")
+        .contains("\"runbook\":\"docs/operations/runbooks/NODE-DOWN.md\"}")
         .contains("\"fault\":\"a \\\"fault\\\"\\u000a\"")
         .contains("\"answers\":false,\"failure\":\"Connection refused\"}");
   }
@@ -312,7 +313,7 @@ final class ClusterReportTest {
   }
 
   @Test
-  void noNodeMayFailUntilAnEmptiedNodeHasItsFurtherDatabasesBack() {
+  void noNodeMayFailUntilAnEmptiedNodeHasItsAdditionalDatabasesBack() {
     ClusterReport copying = withBilling("moving", "n1,n2", "c", "HEALTHY");
 
     assertThat(ClusterReportText.summary(copying))
@@ -326,7 +327,7 @@ final class ClusterReportTest {
         .endsWith("one node may fail");
   }
 
-  /** Returns three healthy nodes with a further database, whose copy on n3 is as given. */
+  /** Returns three healthy nodes with an additional database, whose copy on n3 is as given. */
   private static ClusterReport withBilling(
       String state, String voters, String incarnation, String flags) {
     String entry = "placement.database.billing";

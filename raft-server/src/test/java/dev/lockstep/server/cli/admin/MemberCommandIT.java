@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class MemberCommandIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** A leader that has lost its majority leads for as long: time enough to ask it. */
+  /**
+   * A leader that has lost its majority keeps leading for this long, so the test can still ask it.
+   */
   private static final int ELECTION_TIMEOUT_MILLIS = 5_000;
 
   @TempDir private Path directory;
@@ -40,7 +42,7 @@ final class MemberCommandIT {
   private Member first;
   private Member second;
 
-  /** Nobody is there at first. */
+  /** The address of a third member, at which no node runs at first. */
   private Member third;
 
   /**
@@ -114,7 +116,7 @@ final class MemberCommandIT {
     assertThat(transferred.err()).isEmpty();
     assertThat(transferred.out()).contains("n2 leads");
 
-    // By way of the one that leaves.
+    // Send the command to the node that is being removed.
     CommandRun removed = member("remove", at(second), "n2");
     assertThat(removed.err()).isEmpty();
     assertThat(removed.out()).containsPattern("n1 +leader").doesNotContain("n2");

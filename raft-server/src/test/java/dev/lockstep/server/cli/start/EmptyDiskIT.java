@@ -107,7 +107,7 @@ final class EmptyDiskIT {
 
   @Test
   @Tag("slow")
-  void listedMemberReturnsWithItsFurtherDatabase() throws Exception {
+  void listedMemberReturnsWithItsAdditionalDatabase() throws Exception {
     Stream.of(1, 2, 3).forEach(n -> start(n, listing()));
     awaitThreeVoters();
     execute("CREATE DATABASE billing");
@@ -132,7 +132,7 @@ final class EmptyDiskIT {
 
   @Test
   @Tag("slow")
-  void diskThatAFurtherDatabaseNeedsIsNotGivenUp() throws Exception {
+  void diskThatAnAdditionalDatabaseNeedsIsNotGivenUp() throws Exception {
     foundWithJoin();
     execute("CREATE DATABASE billing ON NODES (n3)");
     String former = incarnationOf(3);

@@ -40,7 +40,10 @@ public final class SimulatedDisk implements Disk {
     return EntryLog.open(this, appliedIndex, new SegmentSizes(2_048, 8_192), random::nextLong);
   }
 
-  /** Lets so many calls succeed. Then one fails, or all do. */
+  /**
+   * Lets {@code count} calls succeed. Then the next call fails, or with {@code all} every later
+   * one.
+   */
   public synchronized void failAfter(long count, boolean all) {
     callsUntilFailure = count;
     keepsFailing = all;
@@ -162,7 +165,7 @@ public final class SimulatedDisk implements Disk {
     byte[] stored = new byte[0];
     final BitSet allocatedBytes = new BitSet();
 
-    /** Each writes one version of one sector. */
+    /** The pending writes. Each writes one version of one sector. */
     final List<Runnable> dirty = new ArrayList<>();
 
     void write(int position, byte[] bytes, int length) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LogDamageIT {
   private static final int ENTRIES = 60;
 
-  /** Of a batch and its first record. */
+  /** The size of the headers of a batch and of its first record. */
   private static final int HEADERS_BYTES = 64 + 25;
 
   @TempDir Path root;
@@ -41,7 +41,7 @@ final class LogDamageIT {
     written = new ArrayList<>();
     Running leader = cluster.leader();
     for (int i = 0; i < ENTRIES; i++) {
-      // One after another, each in a record of its own.
+      // Wait for each entry before proposing the next, so that each gets a record of its own.
       WaitingProposal proposal = leader.propose("entry-" + i);
       proposal.index();
       written.add(proposal.text());
@@ -66,7 +66,7 @@ final class LogDamageIT {
     return log().resolve("%012d.segment".formatted(number));
   }
 
-  /** Where a command is in the first segment. */
+  /** Returns the position of a command in the first segment. */
   private int positionOf(String command) throws IOException {
     return Files.readString(segment(1), StandardCharsets.ISO_8859_1).indexOf(command);
   }
@@ -128,7 +128,7 @@ final class LogDamageIT {
     int data = positionOf(large);
     erase(data - HEADERS_BYTES, data + 4_096);
     erase(data + large.length(), Integer.MAX_VALUE);
-    // As a process leaves it that is killed while it makes the next segment.
+    // A process that is killed while it creates the next segment leaves an empty file.
     Files.write(segment(2), new byte[0]);
 
     assertThat(commandsAfterStart()).isEqualTo(written);

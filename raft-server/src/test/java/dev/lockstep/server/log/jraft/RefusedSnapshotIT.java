@@ -60,7 +60,7 @@ final class RefusedSnapshotIT {
           public void checkSnapshot(Path directory) throws IOException {
             Path file = directory.resolve("commands");
             if (looks.getAndIncrement() == 0) {
-              // As if it had come like this.
+              // Simulate a snapshot that has arrived damaged.
               Files.writeString(file, "damage", StandardOpenOption.APPEND);
             }
             if (Files.readString(file).contains("damage")) {
@@ -97,7 +97,10 @@ final class RefusedSnapshotIT {
     cluster.stop(member);
   }
 
-  /** The engine cancels it then. Its files must not be those of the next leader's offer. */
+  /**
+   * A change of leader makes the engine cancel the installation. The next leader's snapshot must
+   * not use the same files.
+   */
   @Test
   void snapshotThatIsBeingLookedAtWhenTheLeaderChangesIsUsed() throws Exception {
     AtomicInteger looks = new AtomicInteger();
@@ -127,7 +130,7 @@ final class RefusedSnapshotIT {
     await()
         .atMost(LogCluster.PATIENCE)
         .until(() -> !former.leads() && cluster.running().stream().anyMatch(Running::leads));
-    // The new one offers its snapshot as soon as it knows what this member lacks.
+    // The new leader offers its snapshot as soon as it knows what this member lacks.
     await().pollDelay(3, TimeUnit.SECONDS).until(() -> true);
   }
 }

@@ -1,11 +1,13 @@
 package dev.lockstep.sql.bind.describe;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.BoundChange;
 import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.Results;
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.pipeline.inference.Nullability;
 import dev.lockstep.sql.pipeline.inference.ParameterTypes;
@@ -32,7 +34,7 @@ public final class Descriptions {
       throws SQLException {
     DescribedTypes types = new DescribedTypes();
     boolean isPostgresql = statement.site().dialect().isPostgresql();
-    PostgresTypes exact = new PostgresTypes(statement, types);
+    PostgresTypes exact = new PostgresTypes(statement.site().catalog(), statement.source(), types);
     List<String> labels = isPostgresql ? labelsOf(statement) : List.of();
     Nulls nulls = new Nulls();
     List<ResultColumn> columns = new ArrayList<>();
@@ -49,6 +51,14 @@ public final class Descriptions {
     ParameterTypes parameters = new ParameterTypes();
     new ParameterContexts(types, parameters).visit(statement);
     return new StatementTypes(columns, converted(parameters, coercions));
+  }
+
+  /** Returns the type that a value would have as a result under PostgreSQL's dialect. */
+  public static ValueType typeOf(Bound value, Catalog catalog) throws SQLException {
+    Relation.Column result =
+        new Relation.Column("", value.type()).withLineage(Lineage.of(List.of(value)));
+    // Without the statement's text, no type is named serial.
+    return new PostgresTypes(catalog, "", new DescribedTypes()).ofFixed(result);
   }
 
   private static List<String> labelsOf(BoundStatement statement) {
@@ -109,12 +119,12 @@ public final class Descriptions {
       Parameter inContext = parameters.get(coercion.number() - 1);
       parameters.set(
           coercion.number() - 1,
-          new Parameter(typeOf(coercion, inContext.type()), inContext.nullability()));
+          new Parameter(convertedType(coercion, inContext.type()), inContext.nullability()));
     }
     return parameters;
   }
 
-  private static ValueType typeOf(ParameterCoercion coercion, ValueType inContext) {
+  private static ValueType convertedType(ParameterCoercion coercion, ValueType inContext) {
     return switch (coercion.use()) {
       case ASSIGN, CAST, CAST_FOR_DATE, ADD, LIMIT, OFFSET ->
           DescribedTypes.spelled(coercion.type(), inContext);

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.bind.describe;
 
 import dev.lockstep.sql.bind.tree.Bound;
-import dev.lockstep.sql.bind.tree.BoundStatement;
 import dev.lockstep.sql.bind.tree.Lineage;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.bind.tree.Relation;
@@ -19,6 +18,7 @@ import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +54,6 @@ final class PostgresTypes {
     }
   }
 
-  private static final Pattern SINGLE_PRECISION =
-      Pattern.compile("(?i)REAL|FLOAT4|FLOAT\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
-
   private static final int TERMS_MAX = 16;
 
   private final Catalog catalog;
@@ -67,9 +63,9 @@ final class PostgresTypes {
   /** A column can be read many times by each of many queries. */
   private final Map<Bound, Numeric> numbers = new IdentityHashMap<>();
 
-  PostgresTypes(BoundStatement statement, DescribedTypes described) {
-    this.catalog = statement.site().catalog();
-    this.source = statement.source();
+  PostgresTypes(Catalog catalog, String source, DescribedTypes described) {
+    this.catalog = catalog;
+    this.source = source;
     this.described = described;
   }
 
@@ -115,7 +111,8 @@ final class PostgresTypes {
     }
   }
 
-  private ValueType ofFixed(Relation.Column column) throws SQLException {
+  /** Returns the type of a result, without regard to bound values. */
+  ValueType ofFixed(Relation.Column column) throws SQLException {
     SqlType type = column.type();
     ColumnType bound = Padding.resultType(type);
     return switch (type.kind()) {
@@ -144,9 +141,26 @@ final class PostgresTypes {
       case SMALLINT -> isSerial(column.lineage()) ? "SMALLSERIAL" : "SMALLINT";
       case INTEGER -> isSerial(column.lineage()) ? "SERIAL" : "INTEGER";
       case BIGINT -> isSerial(column.lineage()) ? "BIGSERIAL" : "BIGINT";
-      case NUMERIC -> bound.kind() == ColumnType.Kind.DECIMAL ? bound.sql() : "NUMERIC";
+      case NUMERIC ->
+          bound.kind() == ColumnType.Kind.DECIMAL
+              ? decimal(bound, column.lineage()).sql()
+              : "NUMERIC";
       case FLOAT4, FLOAT8 -> number.name();
     };
+  }
+
+  /** The binder rounds the bound of a long decimal up, so a column's declaration is more exact. */
+  private static ColumnType decimal(ColumnType bound, Lineage lineage) {
+    if (lineage.stored() == null) {
+      return lineage.values().size() == 1
+              && lineage.values().get(0).ungrouped().meaning() instanceof Reference name
+          ? decimal(bound, name.column().lineage())
+          : bound;
+    }
+    ColumnType declared = ColumnType.of(lineage.stored().declaration());
+    return declared.isWide() && declared.scale() == bound.scale() && declared.size() > 0
+        ? ColumnType.decimal(declared.size(), declared.scale())
+        : bound;
   }
 
   /** Whether a result is a table's column that a sequence fills, and is not read through a view. */
@@ -190,7 +204,7 @@ final class PostgresTypes {
     if (written == null) {
       return bound;
     } else if (bound.isFloat()) {
-      return SINGLE_PRECISION.matcher(written.type().text()).matches() ? Numeric.FLOAT4 : bound;
+      return TypeNames.isSinglePrecision(written.type().text()) ? Numeric.FLOAT4 : bound;
     }
     ColumnType key = ColumnType.of(written.type().text());
     return key.kind() == ColumnType.Kind.INTEGER ? ofType(SqlType.of(key)) : bound;
@@ -243,7 +257,7 @@ final class PostgresTypes {
       case ARITHMETIC, BITWISE, SIGN -> ofOperator(value, bound);
       // Lockstep's own casts to REAL, in views and routines, stand for any floating-point type.
       case CAST, POSTFIX_CAST ->
-          SINGLE_PRECISION.matcher(value.name()).matches()
+          TypeNames.isSinglePrecision(value.name())
                   && (value.written().form() == Form.POSTFIX_CAST || !value.name().equals("REAL"))
               ? Numeric.FLOAT4
               : bound;

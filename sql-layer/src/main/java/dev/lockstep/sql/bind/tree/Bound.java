@@ -227,6 +227,11 @@ public final class Bound implements Typed {
     return meaning.isAggregate() && clauses.stream().noneMatch(each -> each.form() == Form.WINDOW);
   }
 
+  /** Whether this is a column of a joined table in RETURNING. */
+  public boolean isReturnedFromJoin() {
+    return meaning instanceof Reference name && name.source().role() == Source.Role.RETURNED_JOIN;
+  }
+
   public boolean isSubquery() {
     return meaning instanceof Subquery;
   }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.bind.tree;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.catalog.RequiredKey;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.type.Site;
@@ -39,6 +39,7 @@ public sealed interface BoundChange extends BoundStatement {
    * @param clauses the condition of DO UPDATE, if it has one
    */
   record Upsert(
+      List<String> exclusions,
       List<Bound> index,
       List<Relation.Column> constraint,
       List<Assignment> assignments,
@@ -60,7 +61,7 @@ public sealed interface BoundChange extends BoundStatement {
       List<Target> targets,
       @Nullable BoundQuery rows,
       boolean assignsEachRow,
-      @Nullable ReferringKey key,
+      @Nullable RequiredKey key,
       List<Upsert> upserts,
       Results returning)
       implements BoundChange {}
@@ -68,6 +69,7 @@ public sealed interface BoundChange extends BoundStatement {
   /**
    * UPDATE or DELETE.
    *
+   * @param key null unless SET must refuse NULL for it
    * @param setReadsTable whether a subquery in SET may read the table that changes
    * @param hasRowid whether a subquery can read the rowid of the table
    * @param clauses WHERE and the keys of ORDER BY
@@ -82,6 +84,7 @@ public sealed interface BoundChange extends BoundStatement {
       List<BoundQuery.CommonTable> with,
       BoundFrom from,
       List<Assignment> assignments,
+      @Nullable RequiredKey key,
       boolean setReadsTable,
       boolean hasRowid,
       List<Bound> clauses,
@@ -107,7 +110,7 @@ public sealed interface BoundChange extends BoundStatement {
       List<Bound> deletion,
       List<Target> targets,
       @Nullable BoundQuery values,
-      @Nullable ReferringKey key,
+      @Nullable RequiredKey key,
       Results returning)
       implements BoundChange {}
 }

@@ -16,7 +16,9 @@ public final class Source {
     /** A function with one column. Its name also stands for that column. */
     SCALAR,
     /** The alias of the changed table in RETURNING, where SQLite does not know it. */
-    RETURNED_ALIAS
+    RETURNED_ALIAS,
+    /** A joined table in RETURNING, where SQLite does not know it. */
+    RETURNED_JOIN
   }
 
   private final @Nullable String alias;

@@ -1,15 +1,20 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.catalog.Namespace.Space;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.ObjectNumbers;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.routine.Routine;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
  * The functions that describe an object of the catalog, such as {@code pg_get_indexdef}. Each is
@@ -17,91 +22,80 @@ import java.util.function.Function;
  */
 final class CatalogFunctions {
   private interface Body {
-    String sql(DescribedSchema schema, int arguments) throws StatementException, SQLException;
+    String sql(CatalogCall call) throws StatementException, SQLException;
   }
 
   private record Entry(Set<Integer> arguments, Body body) {}
 
-  /** A modifier holds 4 more than a length. That of a decimal has two numbers of 16 bits. */
-  private static final String LENGTH = "(?2 - 4)";
+  private static final String NO_TEXT =
+      "CAST(CASE WHEN CAST(?1 AS TEXT) IS NULL THEN NULL END AS TEXT)";
 
-  private static final String PRECISION = "((?2 - 4) / 65536)";
-  private static final String SCALE = "((?2 - 4) % 65536)";
+  /** Sizes and counts of scans differ between nodes, and Lockstep keeps none for an object. */
+  private static final String NO_FIGURE = "CAST(" + NO_TEXT + " AS BIGINT)";
 
-  private static final String FORMAT_TYPE =
-      """
-      CASE WHEN coalesce(?2, -1) < 0 THEN ?1 \
-      WHEN ?1 LIKE 'character varying%%' THEN replace(?1, 'varying', concat('varying(', %1$s, ')')) \
-      WHEN ?1 LIKE 'character%%' THEN replace(?1, 'character', concat('character(', %1$s, ')')) \
-      WHEN ?1 LIKE 'numeric%%' THEN replace(?1, 'numeric', concat('numeric(', %2$s, ',', %3$s, ')')) \
-      ELSE replace(?1, ' with', concat('(', ?2, ') with')) END\
-      """
-          .formatted(LENGTH, PRECISION, SCALE);
+  private static final Map<String, Entry> ALL = new HashMap<>();
 
-  private static final Map<String, Entry> ALL =
-      Map.ofEntries(
-          computed("format_type", FORMAT_TYPE, 2),
-          computed("nameconcatoid", "(?1 || '_' || ?2)", 2),
-          computed("pg_get_expr", "CAST(?1 AS TEXT)", 2, 3),
-          computed("pg_get_partkeydef", "CAST(NULL AS TEXT)", 1),
-          computed("pg_table_is_visible", "(?1 = ?1)", 1),
-          computed("pg_type_is_visible", "(?1 = ?1)", 1),
-          computed("pg_function_is_visible", "(?1 = ?1)", 1),
-          computed(
-              "_pg_char_max_length",
-              "CASE WHEN ?1 LIKE 'character%' AND ?2 >= 0 THEN " + LENGTH + " END",
-              2),
-          computed(
-              "_pg_datetime_precision",
-              "CASE WHEN ?1 = 'date' THEN 0 WHEN ?1 LIKE 'time%' OR ?1 = 'interval' THEN"
-                  + " coalesce(nullif(?2, -1), 6) END",
-              2),
-          computed(
-              "_pg_numeric_precision",
-              "CASE ?1 WHEN 'smallint' THEN 16 WHEN 'integer' THEN 32 WHEN 'bigint' THEN 64 WHEN"
-                  + " 'real' THEN 24 WHEN 'double precision' THEN 53 WHEN 'numeric' THEN CASE WHEN"
-                  + " ?2 >= 0 THEN "
-                  + PRECISION
-                  + " END END",
-              2),
-          computed(
-              "_pg_numeric_scale",
-              "CASE WHEN ?1 IN ('smallint', 'integer', 'bigint') THEN 0 WHEN ?1 = 'numeric' AND ?2"
-                  + " >= 0 THEN "
-                  + SCALE
-                  + " END",
-              2),
-          entry("col_description", (schema, count) -> columnComment(schema), 2),
-          entry("obj_description", CatalogFunctions::objectComment, 1, 2),
-          entry("pg_get_constraintdef", (schema, count) -> constraint(schema), 1, 2),
-          entry(
-              "pg_get_function_arguments",
-              (schema, count) -> ofRoutine(schema, RoutineViews::arguments),
-              1),
-          entry(
-              "pg_get_functiondef",
-              (schema, count) -> ofRoutine(schema, (views, routine) -> routine.sql()),
-              1),
-          entry("pg_get_indexdef", CatalogFunctions::index, 1, 3),
-          entry(
-              "pg_get_viewdef",
-              (schema, count) -> lookup("?1", schema.views(), Oids::of, ClassViews::definition),
-              1,
-              2),
-          entry(
-              "pg_identify_object",
-              (schema, count) -> lookup("?2", Dependencies.identities(schema)),
-              3),
-          entry("pg_sequence_last_value", (schema, count) -> lastValue(schema), 1));
+  static {
+    add("format_type", TypeFunctions::format, 2);
+    add("_pg_char_max_length", TypeFunctions::length, 2);
+    add("_pg_datetime_precision", TypeFunctions::secondDigits, 2);
+    add("_pg_numeric_precision", TypeFunctions::precision, 2);
+    add("_pg_numeric_scale", TypeFunctions::scale, 2);
+    add("has_schema_privilege", PrivilegeFunctions::ofSchema, 2, 3);
+    add("has_table_privilege", PrivilegeFunctions::ofTable, 2, 3);
+    add("nameconcatoid", call -> "(?1 || '_' || ?2)", 2);
+    add("oidvectortypes", CatalogFunctions::inputTypes, 1);
+    add("col_description", CatalogFunctions::columnComment, 2);
+    add("obj_description", CatalogFunctions::objectComment, 1, 2);
+    add("shobj_description", call -> NO_TEXT, 2);
+    add("pg_database_size", DatabaseViews::size, 1);
+    add(
+        "pg_encoding_to_char",
+        call -> "CASE ?1 WHEN " + DatabaseViews.ENCODING + " THEN 'UTF8' END",
+        1);
+    add("pg_get_constraintdef", CatalogFunctions::constraint, 1, 2);
+    add("pg_get_expr", call -> "CAST(?1 AS TEXT)", 2, 3);
+    add("pg_get_indexdef", CatalogFunctions::index, 1, 3);
+    add("pg_get_partkeydef", call -> NO_TEXT, 1);
+    add("pg_get_ruledef", CatalogFunctions::rule, 1, 2);
+    add("pg_get_triggerdef", CatalogFunctions::trigger, 1, 2);
+    add("pg_get_userbyid", CatalogFunctions::roleName, 1);
+    add("pg_get_viewdef", CatalogFunctions::view, 1, 2);
+    add("pg_identify_object", call -> call.text(2, Dependencies.identities(call.schema())), 3);
+    add("pg_sequence_last_value", CatalogFunctions::lastValue, 1);
+    add("pg_tablespace_location", call -> "substr(CAST(?1 AS TEXT), 1, 0)", 1);
+    add("pg_typeof", TypeOf::definition, 1);
+    add("pg_relation_size", call -> NO_FIGURE, 1, 2);
+    for (String name :
+        List.of(
+            "pg_total_relation_size", "pg_table_size", "pg_indexes_size", "pg_stat_get_numscans")) {
+      add(name, call -> NO_FIGURE, 1);
+    }
+    add("pg_table_is_visible", call -> isVisible(call, Space.RELATION), 1);
+    add("pg_type_is_visible", call -> isVisible(call, Space.TYPE), 1);
+    add("pg_function_is_visible", call -> isVisible(call, Space.ROUTINE), 1);
+    ofRoutine("pg_get_function_arguments", (all, routine) -> all.arguments(routine, true));
+    ofRoutine(
+        "pg_get_function_identity_arguments", (all, routine) -> all.arguments(routine, false));
+    ofRoutine("pg_get_function_result", DescribedRoutines::result);
+    ofRoutine("pg_get_functiondef", DescribedRoutines::definition);
+  }
 
   private CatalogFunctions() {}
 
-  private static Map.Entry<String, Entry> entry(String name, Body body, Integer... arguments) {
-    return Map.entry(name, new Entry(Set.of(arguments), body));
+  private static void add(String name, Body body, Integer... arguments) {
+    ALL.put(name, new Entry(Set.of(arguments), body));
   }
 
-  private static Map.Entry<String, Entry> computed(String name, String sql, Integer... arguments) {
-    return entry(name, (schema, count) -> sql, arguments);
+  private static void ofRoutine(String name, BiFunction<DescribedRoutines, Routine, String> text) {
+    add(
+        name,
+        call -> {
+          DescribedRoutines all = call.schema().routines();
+          List<Routine> routines = call.schema().catalog().routines().all();
+          return call.text(routines, all::oidOf, routine -> text.apply(all, routine));
+        },
+        1);
   }
 
   static boolean isCall(Expression node) {
@@ -109,76 +103,128 @@ final class CatalogFunctions {
     return entry != null && entry.arguments().contains(node.operands().size());
   }
 
-  static String definitionOf(Expression call, DescribedSchema schema)
-      throws StatementException, SQLException {
-    return ALL.get(call.name()).body().sql(schema, call.operands().size());
+  static String definitionOf(CatalogCall call) throws StatementException, SQLException {
+    return ALL.get(call.node().name()).body().sql(call);
   }
 
-  private static String columnComment(DescribedSchema schema) throws SQLException {
-    return lookup(
-        "concat(?1, ' ', ?2)",
-        Comments.all(schema).stream().filter(each -> each.catalog().equals("pg_class")).toList(),
-        each -> each.oid() + " " + each.column(),
+  /** The keys begin with a parenthesis, so that an empty list differs from NULL. */
+  private static String inputTypes(CatalogCall call) throws SQLException {
+    DescribedRoutines all = call.schema().routines();
+    List<Routine> routines = call.schema().catalog().routines().all();
+    return Lookup.of(
+            routines, each -> "(" + all.inputNumbers(each), each -> all.inputTypes(each, ", "))
+        .sql("('(' || ?1)");
+  }
+
+  private static String roleName(CatalogCall call) {
+    return "coalesce(%s, 'unknown (OID=' || CAST(?1 AS TEXT) || ')')"
+        .formatted(RoleViews.find("?1"));
+  }
+
+  private static String columnComment(CatalogCall call) throws StatementException, SQLException {
+    return call.text(
+        Comments.all(call.concerned()).stream()
+            .filter(each -> each.catalog().equals("pg_class"))
+            .toList(),
+        Comments.Comment::oid,
+        Comments.Comment::column,
         Comments.Comment::text);
   }
 
-  private static String objectComment(DescribedSchema schema, int arguments) throws SQLException {
-    return lookup(
-        arguments == 1 ? "?1" : "concat(?1, ' ', ?2)",
-        Comments.all(schema).stream().filter(each -> each.column() == 0).toList(),
-        each -> arguments == 1 ? each.oid() : each.oid() + " " + each.catalog(),
-        Comments.Comment::text);
+  private static String objectComment(CatalogCall call) throws StatementException, SQLException {
+    List<Comments.Comment> all =
+        Comments.all(call.concerned()).stream().filter(each -> each.column() == 0).toList();
+    return call.arguments().size() == 1
+        ? call.text(all, Comments.Comment::oid, Comments.Comment::text)
+        : call.text(all, Comments.Comment::oid, Comments.Comment::catalog, Comments.Comment::text);
   }
 
-  private static String constraint(DescribedSchema schema) throws SQLException {
-    Map<String, String> texts = new TreeMap<>();
-    List<DescribedConstraint> all = schema.constraints();
-    all.forEach(each -> texts.put(each.oid(), each.definition(schema)));
-    KeyViews.domainChecks(schema)
-        .forEach(each -> texts.put(each.oid(), "CHECK (" + each.condition() + ")"));
-    return lookup("?1", texts);
+  private static String constraint(CatalogCall call) throws StatementException, SQLException {
+    DescribedSchema schema = call.concerned();
+    Map<Oid, String> texts = new LinkedHashMap<>();
+    schema.constraints().forEach(each -> texts.put(each.oid(), each.definition(schema)));
+    for (KeyViews.DomainCheck each : KeyViews.domainChecks(schema)) {
+      texts.put(each.oid(), "CHECK (" + schema.naming().inSql(each.condition()) + ")");
+    }
+    return call.text(1, texts);
   }
 
   /** The second argument chooses one key, or with 0 the whole definition. */
-  private static String index(DescribedSchema schema, int arguments)
-      throws StatementException, SQLException {
-    Map<String, String> texts = new TreeMap<>();
-    for (DescribedIndex index : DescribedIndex.all(schema)) {
-      texts.put(index.oid() + " 0", index.definition());
-      for (int i = 0; arguments > 1 && i < index.keys().size(); i++) {
-        texts.put(index.oid() + " " + (i + 1), index.keys().get(i).sql());
+  private static String index(CatalogCall call) throws StatementException, SQLException {
+    Naming naming = call.schema().naming();
+    List<DescribedIndex> all = DescribedIndex.all(call.concerned());
+    if (call.arguments().size() == 1) {
+      return call.text(all, DescribedIndex::oid, index -> index.definition(naming));
+    }
+    record Part(Oid index, int number, String sql) {}
+    List<Part> parts = new ArrayList<>();
+    for (DescribedIndex index : all) {
+      parts.add(new Part(index.oid(), 0, index.definition(naming)));
+      for (int i = 0; i < index.keys().size(); i++) {
+        parts.add(new Part(index.oid(), i + 1, naming.inSql(index.keys().get(i).sql())));
       }
     }
-    return lookup(arguments == 1 ? "concat(?1, ' 0')" : "concat(?1, ' ', ?2)", texts);
+    return call.text(parts, Part::index, Part::number, Part::sql);
   }
 
-  static String ofRoutine(DescribedSchema schema, BiFunction<RoutineViews, Routine, String> text)
-      throws SQLException {
-    RoutineViews views = new RoutineViews(schema.catalog());
-    return lookup(
-        "?1", schema.catalog().routines().all(), views::oid, routine -> text.apply(views, routine));
+  private static String view(CatalogCall call) throws StatementException, SQLException {
+    Naming naming = call.schema().naming();
+    return call.text(
+        call.concerned().withQueries(),
+        DescribedTable::oid,
+        view -> naming.inSql(ClassViews.definition(view)));
   }
 
-  private static String lastValue(DescribedSchema schema) throws SQLException {
-    return find(
-        "?1",
-        new View<>(List.copyOf(schema.catalog().sequences().all()))
-            .text("lockstep_key", Oids::of)
-            .computed("lockstep_value", "BIGINT", SequenceViews::lastValue));
+  private static String rule(CatalogCall call) throws StatementException, SQLException {
+    Naming naming = call.schema().naming();
+    return call.text(
+        call.concerned().withQueries(),
+        DescribedTable::ruleOid,
+        view ->
+            "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO %s DO INSTEAD %s"
+                .formatted(
+                    naming.qualified(view.name()), naming.inSql(ClassViews.definition(view))));
   }
 
-  private static String lookup(String wanted, Map<String, String> texts) {
-    return lookup(wanted, List.copyOf(texts.keySet()), key -> key, texts::get);
+  private static String trigger(CatalogCall call) throws StatementException, SQLException {
+    DescribedSchema schema = call.schema();
+    return call.text(
+        schema.catalog().routines().triggers(),
+        trigger -> TriggerViews.oidOf(trigger, schema),
+        trigger -> TriggerViews.definition(trigger, schema));
   }
 
-  private static <T> String lookup(
-      String wanted, List<T> objects, Function<T, String> key, Function<T, String> text) {
-    return find(wanted, new View<>(objects).text("lockstep_key", key).text("lockstep_value", text));
+  private static String lastValue(CatalogCall call) throws StatementException, SQLException {
+    DescribedSchema schema = call.schema();
+    List<Sequence> all = schema.catalog().sequences().all();
+    if (all.isEmpty()) {
+      return NO_FIGURE;
+    }
+    StringBuilder sql =
+        new StringBuilder("CAST(CASE " + call.number(1, all.stream().map(schema::oidOf).toList()));
+    for (Sequence each : all) {
+      sql.append(
+          " WHEN %s THEN %s".formatted(schema.oidOf(each).number(), SequenceViews.lastValue(each)));
+    }
+    return sql + " END AS BIGINT)";
   }
 
-  /** The columns have names that cannot hide those in the arguments. */
-  private static String find(String wanted, View<?> values) {
-    return "(SELECT max(lockstep_value) FROM %s WHERE lockstep_key = %s)"
-        .formatted(values.subquery(column -> true, View.CATALOG), wanted);
+  /** The parts of an object are in its schema, so the object's number decides. */
+  private static String isVisible(CatalogCall call, Space space)
+      throws StatementException, SQLException {
+    DescribedSchema schema = call.schema();
+    List<SchemaObject> hidden =
+        schema.model().objects().stream()
+            .filter(object -> !schema.naming().isVisible(space, object.name()))
+            .toList();
+    if (hidden.isEmpty()) {
+      return "(CAST(?1 AS TEXT) = CAST(?1 AS TEXT))";
+    }
+    String number =
+        call.number(1, call.subjects() == null ? ObjectLookup.everything(schema) : List.of());
+    return "CASE WHEN CAST(?1 AS TEXT) IS NOT NULL THEN %s IS NULL END"
+        .formatted(
+            Lookup.of(hidden, object -> object.oid() / ObjectNumbers.STRIDE, object -> "")
+                .sql("(" + number + " / " + ObjectNumbers.STRIDE + ")"));
   }
 }

@@ -1,15 +1,13 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Lists the views of {@code pg_catalog} and {@code information_schema}. */
@@ -20,79 +18,83 @@ final class CatalogViews {
     View<?> of(DescribedSchema schema) throws StatementException, SQLException;
   }
 
-  private static final Map<String, Source> OF_CATALOG =
-      Map.ofEntries(
-          Map.entry("pg_namespace", CatalogViews::namespaces),
-          Map.entry("pg_database", schema -> database(schema)),
-          Map.entry("pg_settings", schema -> settings()),
-          Map.entry("pg_class", ClassViews::classes),
-          Map.entry("pg_attribute", ClassViews::attributes),
-          Map.entry("pg_attrdef", ClassViews::defaults),
-          Map.entry("pg_tables", ClassViews::tables),
-          Map.entry("pg_views", ClassViews::views),
-          Map.entry("pg_rewrite", ClassViews::rules),
-          Map.entry("pg_description", Comments::view),
-          Map.entry("pg_depend", Dependencies::view),
-          Map.entry("pg_constraint", KeyViews::constraints),
-          Map.entry("pg_index", KeyViews::indexKeys),
-          Map.entry("pg_indexes", KeyViews::indexes),
-          Map.entry("pg_am", schema -> KeyViews.methods()),
-          Map.entry("pg_sequence", SequenceViews::parameters),
-          Map.entry("pg_sequences", SequenceViews::sequences),
-          Map.entry("pg_type", TypeViews::types),
-          Map.entry("pg_enum", TypeViews::labels),
-          Map.entry("pg_trigger", schema -> new RoutineViews(schema.catalog()).pgTrigger(schema)),
-          Map.entry("pg_proc", schema -> new RoutineViews(schema.catalog()).pgProc()),
-          // Tools ask for these objects too, which a user cannot create.
-          Map.entry(
-              "pg_cast",
-              schema -> View.empty().noOids("oid", "castsource", "casttarget", "castfunc")),
-          Map.entry(
-              "pg_extension",
-              schema ->
-                  View.empty()
-                      .noOids("oid", "extnamespace")
-                      .nulls("TEXT", "extname", "extversion")),
-          Map.entry(
-              "pg_inherits",
-              schema -> View.empty().noOids("inhrelid", "inhparent").nulls("INTEGER", "inhseqno")),
-          Map.entry(
-              "pg_matviews",
-              schema -> View.empty().nulls("TEXT", "schemaname", "matviewname", "definition")),
-          Map.entry("pg_opclass", schema -> View.empty().noOids("oid").nulls("TEXT", "opcname")),
-          Map.entry("pg_operator", schema -> View.empty().noOids("oid").nulls("TEXT", "oprname")),
-          Map.entry("pg_opfamily", schema -> View.empty().noOids("oid").nulls("TEXT", "opfname")),
-          Map.entry("pg_partitioned_table", schema -> View.empty().noOids("partrelid")));
+  /** A view of {@code pg_catalog}, with the OID that it has in PostgreSQL 15. */
+  private record Entry(int number, Source source) {}
+
+  private static final Map<String, Entry> OF_CATALOG = new TreeMap<>();
+
+  static {
+    add("pg_namespace", 2615, DatabaseViews::namespaces);
+    add("pg_database", 1262, DatabaseViews::database);
+    add("pg_tablespace", 1213, schema -> DatabaseViews.tablespaces());
+    add("pg_settings", 12_104, schema -> DatabaseViews.settings());
+    add("pg_collation", 3456, schema -> new CollationViews(schema).view());
+    add("pg_roles", 12_000, schema -> RoleViews.roles());
+    add("pg_user", 12_014, schema -> RoleViews.users());
+    add("pg_auth_members", 1261, schema -> RoleViews.members());
+    add("pg_class", 1259, ClassViews::classes);
+    add("pg_attribute", 1249, ClassViews::attributes);
+    add("pg_attrdef", 2604, ClassViews::defaults);
+    add("pg_tables", 12_033, ClassViews::tables);
+    add("pg_views", 12_028, ClassViews::views);
+    add("pg_matviews", 12_038, ClassViews::materializedViews);
+    add("pg_rewrite", 2618, ClassViews::rules);
+    add("pg_description", 2609, Comments::view);
+    add("pg_depend", 2608, Dependencies::view);
+    add("pg_constraint", 2606, KeyViews::constraints);
+    add("pg_index", 2610, KeyViews::indexKeys);
+    add("pg_indexes", 12_043, KeyViews::indexes);
+    add("pg_am", 2601, schema -> KeyViews.methods());
+    add("pg_sequence", 2224, SequenceViews::parameters);
+    add("pg_sequences", 12_048, SequenceViews::sequences);
+    add("pg_type", 1247, TypeViews::types);
+    add("pg_enum", 3501, TypeViews::labels);
+    add("pg_trigger", 2620, TriggerViews::pgTrigger);
+    add("pg_proc", 1255, schema -> new RoutineViews(schema).pgProc());
+    add("pg_language", 2612, schema -> RoutineViews.languages());
+    EmptyViews.ALL.forEach(view -> add(view.name(), view.number(), schema -> view.columns()));
+  }
 
   private static final Map<String, Source> OF_INFORMATION_SCHEMA =
       Map.ofEntries(
           Map.entry("schemata", RelationViews::schemata),
           Map.entry("tables", RelationViews::tables),
           Map.entry("views", RelationViews::views),
-          Map.entry("columns", RelationViews::columns),
+          Map.entry("columns", schema -> RelationViews.columns(schema, false)),
+          Map.entry("materialized_view_columns", schema -> RelationViews.columns(schema, true)),
           Map.entry("column_column_usage", RelationViews::generatedFrom),
           Map.entry("sequences", RelationViews::sequences),
           Map.entry("domains", TypeViews::domains),
-          Map.entry("routines", schema -> new RoutineViews(schema.catalog()).routines()),
-          Map.entry("parameters", schema -> new RoutineViews(schema.catalog()).parameters()),
-          Map.entry("triggers", schema -> new RoutineViews(schema.catalog()).triggers()),
+          Map.entry("routines", schema -> new RoutineViews(schema).routines()),
+          Map.entry("parameters", schema -> new RoutineViews(schema).parameters()),
+          Map.entry("triggers", TriggerViews::triggers),
+          Map.entry("table_privileges", PrivilegeViews::tables),
+          Map.entry("routine_privileges", PrivilegeViews::routines),
           Map.entry("table_constraints", ConstraintViews::all),
           Map.entry("key_column_usage", ConstraintViews::keyColumns),
           Map.entry("referential_constraints", ConstraintViews::references),
           Map.entry("constraint_column_usage", ConstraintViews::usedColumns),
           Map.entry("check_constraints", ConstraintViews::checks));
 
-  /** The column that names the table of each row, in views whose rows depend on no other table. */
-  private static final Map<String, String> TABLE_COLUMNS =
-      Map.of(
-          "tables", "table_name",
-          "views", "table_name",
-          "columns", "table_name",
-          "table_constraints", "table_name",
-          "key_column_usage", "table_name",
-          "pg_tables", "tablename",
-          "pg_views", "viewname",
-          "pg_indexes", "tablename");
+  /** The columns that tell each row's table, in views whose rows depend on no other table. */
+  private static final Map<String, TableFilter.Columns> TABLE_COLUMNS =
+      Map.ofEntries(
+          byName("tables", "table_name"),
+          byName("views", "table_name"),
+          byName("columns", "table_name"),
+          byName("materialized_view_columns", "table_name"),
+          byName("table_constraints", "table_name"),
+          byName("key_column_usage", "table_name"),
+          byName("pg_tables", "tablename"),
+          byName("pg_views", "viewname"),
+          byName("pg_matviews", "matviewname"),
+          byName("pg_indexes", "tablename"),
+          byOid("pg_class", "oid"),
+          byOid("pg_attribute", "attrelid"),
+          byOid("pg_attrdef", "adrelid"),
+          byOid("pg_constraint", "conrelid"),
+          byOid("pg_index", "indrelid"),
+          byOid("pg_description", "objoid"));
 
   /** One of these views. */
   private record Name(String schema, String view) {}
@@ -101,22 +103,42 @@ final class CatalogViews {
 
   private CatalogViews() {}
 
+  private static void add(String name, int number, Source source) {
+    OF_CATALOG.put(name, new Entry(number, source));
+  }
+
+  private static Map.Entry<String, TableFilter.Columns> byName(String view, String column) {
+    return Map.entry(view, new TableFilter.Columns(column, null));
+  }
+
+  private static Map.Entry<String, TableFilter.Columns> byOid(String view, String column) {
+    return Map.entry(view, new TableFilter.Columns(null, column));
+  }
+
   static boolean has(String owner, String name) {
-    return viewsOf(owner).containsKey(SqlNames.lower(name));
+    return namesIn(owner).contains(SqlNames.lower(name));
   }
 
-  private static Map<String, Source> viewsOf(String owner) {
-    return owner.equals(NAME) ? OF_CATALOG : OF_INFORMATION_SCHEMA;
+  private static Set<String> namesIn(String owner) {
+    return (owner.equals(NAME) ? OF_CATALOG : OF_INFORMATION_SCHEMA).keySet();
   }
 
-  /** Returns the column by which a {@link TableFilter} can limit a view, or null. */
-  static String tableColumn(String view) {
+  private static Source sourceOf(String owner, String name) {
+    return owner.equals(NAME) ? OF_CATALOG.get(name).source() : OF_INFORMATION_SCHEMA.get(name);
+  }
+
+  /** Returns the columns by which a {@link TableFilter} can limit a view, or null. */
+  static TableFilter.Columns tableColumns(String view) {
     return TABLE_COLUMNS.get(SqlNames.lower(view));
   }
 
-  /** Returns the names of the views of {@code pg_catalog}. */
-  static Set<String> names() {
-    return OF_CATALOG.keySet();
+  /** Returns the OID of a view of {@code pg_catalog}. */
+  static Oid oidOf(String view) {
+    return new Oid(OF_CATALOG.get(view).number(), view);
+  }
+
+  static List<Oid> oids() {
+    return OF_CATALOG.keySet().stream().map(CatalogViews::oidOf).toList();
   }
 
   /**
@@ -125,7 +147,7 @@ final class CatalogViews {
    */
   static View<?> named(String owner, String name, DescribedSchema schema)
       throws StatementException, SQLException {
-    View<?> view = viewsOf(owner).get(name).of(schema);
+    View<?> view = sourceOf(owner, name).of(schema);
     if (!schema.catalog().dialect().isPostgresql()) {
       return view;
     }
@@ -138,14 +160,13 @@ final class CatalogViews {
 
   private static List<Name> all() {
     return Stream.of(NAME, InformationSchema.NAME)
-        .flatMap(
-            owner -> viewsOf(owner).keySet().stream().sorted().map(view -> new Name(owner, view)))
+        .flatMap(owner -> namesIn(owner).stream().sorted().map(view -> new Name(owner, view)))
         .toList();
   }
 
   private static View<?> ownTables() {
     return new View<>(all())
-        .text("table_catalog", name -> View.CATALOG)
+        .database("table_catalog", name -> name)
         .text("table_schema", Name::schema)
         .text("table_name", Name::view)
         .text("table_type", name -> "VIEW")
@@ -160,13 +181,13 @@ final class CatalogViews {
     for (Name name : all().stream().filter(each -> schema.wants(each.view())).toList()) {
       int position = 0;
       for (Map.Entry<String, String> column :
-          viewsOf(name.schema()).get(name.view()).of(empty).types().entrySet()) {
+          sourceOf(name.schema(), name.view()).of(empty).types(schema).entrySet()) {
         columns.add(
             new OwnColumn(name, column.getKey(), ++position, DescribedType.of(column.getValue())));
       }
     }
     return new View<>(columns)
-        .text("table_catalog", column -> View.CATALOG)
+        .database("table_catalog", column -> column)
         .text("table_schema", column -> column.of().schema())
         .text("table_name", column -> column.of().view())
         .text("column_name", OwnColumn::name)
@@ -174,28 +195,5 @@ final class CatalogViews {
         .flag("is_nullable", column -> true)
         .text("data_type", column -> column.type().name())
         .text("udt_name", column -> column.type().internalName());
-  }
-
-  static List<String> schemas(DescribedSchema schema) {
-    return Stream.of(Stream.of(NAME), schema.names(), Stream.of(InformationSchema.NAME))
-        .flatMap(names -> names)
-        .toList();
-  }
-
-  private static View<?> namespaces(DescribedSchema schema) {
-    return new View<>(schemas(schema)).oid("oid", name -> name).text("nspname", name -> name);
-  }
-
-  private static View<?> database(DescribedSchema schema) throws SQLException {
-    return new View<>(List.of(schema.catalog().databaseName().orElse(View.CATALOG)))
-        .oid("oid", Sequence::spelled)
-        .text("datname", name -> name)
-        .bool("datistemplate", name -> false);
-  }
-
-  private static View<?> settings() {
-    return new View<>(List.copyOf(SettingFunction.DEFAULTS.keySet()))
-        .text("name", name -> name)
-        .computed("setting", "TEXT", name -> "current_setting(" + Words.string(name) + ")");
   }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +17,9 @@ final class ConstraintViews {
   private ConstraintViews() {}
 
   static View<?> all(DescribedSchema schema) throws SQLException {
-    return new View<>(schema.constraints())
-        .name("constraint", DescribedConstraint::name)
+    return new View<>(
+            schema.constraints().stream().filter(each -> each.exclusion() == null).toList())
+        .name("constraint", DescribedConstraint::storedName)
         .name("table", each -> each.table().name())
         .text("constraint_type", DescribedConstraint::type)
         .flag("is_deferrable", each -> each.hasDeferral(Constraint.Deferral::deferrable))
@@ -30,20 +30,18 @@ final class ConstraintViews {
 
   static View<?> checks(DescribedSchema schema) throws SQLException {
     return new View<>(schema.constraints().stream().filter(DescribedConstraint::isCheck).toList())
-        .name("constraint", DescribedConstraint::name)
-        .text("check_clause", each -> "((" + each.table().condition(each.name()) + "))");
+        .name("constraint", DescribedConstraint::storedName)
+        .sql("check_clause", each -> "((" + each.table().condition(each.name()) + "))");
   }
 
   static View<?> references(DescribedSchema schema) throws SQLException {
     List<DescribedConstraint> all = schema.constraints();
     return new View<>(all.stream().filter(each -> each.foreignKey() != null).toList())
-        .name("constraint", DescribedConstraint::name)
+        .name("constraint", DescribedConstraint::storedName)
         .name(
             "unique_constraint",
-            each -> each.parentKey(schema).map(DescribedConstraint::name).orElse(null))
-        .text(
-            "match_option",
-            each -> SqlNames.same("FULL", each.foreignKey().match()) ? "FULL" : "NONE")
+            each -> each.parentKey(schema).map(DescribedConstraint::storedName).orElse(null))
+        .text("match_option", each -> each.matchesFull() ? "FULL" : "NONE")
         .text("update_rule", each -> each.action(Definition.Event.UPDATE))
         .text("delete_rule", each -> each.action(Definition.Event.DELETE));
   }
@@ -55,7 +53,7 @@ final class ConstraintViews {
                 .filter(each -> !each.isCheck())
                 .flatMap(key -> uses(key, key.table(), key.columns()))
                 .toList())
-        .name("constraint", use -> use.constraint().name())
+        .name("constraint", use -> use.constraint().storedName())
         .name("table", use -> use.table().name())
         .text("column_name", Use::column)
         .number("ordinal_position", Use::position)
@@ -79,7 +77,7 @@ final class ConstraintViews {
     return new View<>(uses)
         .name("table", use -> use.table().name())
         .text("column_name", Use::column)
-        .name("constraint", use -> use.constraint().name());
+        .name("constraint", use -> use.constraint().storedName());
   }
 
   private static Stream<Use> uses(

@@ -28,6 +28,11 @@ record DescribedColumn(
     return table.folded(stored.name());
   }
 
+  /** Returns the OID of the column's default. */
+  Oid defaultOid() {
+    return table.oid().part(Oid.POSITIONS + position, "." + position);
+  }
+
   boolean isNullable() {
     return !stored.notNull() && stored.primaryKey() == 0;
   }

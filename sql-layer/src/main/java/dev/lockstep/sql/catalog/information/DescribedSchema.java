@@ -3,34 +3,40 @@ package dev.lockstep.sql.catalog.information;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.Exclusions;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Namespace.Space;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.pipeline.inference.StatementTypes;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ExclusionIndex;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Describes the user's objects for one statement. Its lists have only the wanted tables. */
 final class DescribedSchema {
   private final Schema model;
   private final Catalog catalog;
-  private final Predicate<String> wanted;
+  private final Naming naming;
+  private final TableFilter wanted;
 
   /** The tables that have been described, which include the parents of wanted ones. */
   private final Map<String, DescribedTable> described = new TreeMap<>(SqlNames.ORDER);
@@ -44,49 +50,100 @@ final class DescribedSchema {
   private List<DescribedColumn> columns;
   private List<DescribedConstraint> constraints;
 
-  /** Takes a test of the names of tables and views. */
-  DescribedSchema(Catalog catalog, Predicate<String> wanted) throws SQLException {
+  private TypeList types;
+  private DescribedRoutines routines;
+
+  DescribedSchema(Catalog catalog, TableFilter wanted) throws SQLException {
     this.catalog = catalog;
     this.model = catalog.schema();
+    this.naming = new Naming(catalog);
     this.wanted = wanted;
   }
 
   /** Returns a description of no objects, from which the views' columns can be learned. */
   DescribedSchema empty() throws SQLException {
     return new DescribedSchema(
-        new Catalog(catalog.connection(), catalog.dialect(), () -> Schema.EMPTY), wanted);
+        new Catalog(catalog.connection(), catalog.options(), () -> Schema.EMPTY), wanted);
+  }
+
+  /** Returns a description of fewer tables. */
+  DescribedSchema limitedTo(TableFilter filter) throws SQLException {
+    return filter.equals(TableFilter.ALL) ? this : new DescribedSchema(catalog, filter);
   }
 
   boolean wants(String table) {
-    return wanted.test(table);
+    return wanted.acceptsName(table);
   }
 
-  /** Returns {@code public}, and its second name if it has one. */
-  Stream<String> names() {
-    return Stream.of(View.SCHEMA, catalog.schemaName()).distinct();
+  /** Whether the client sees the OIDs in columns as numbers. */
+  boolean showsNumbers() {
+    return catalog.options().numericOids();
+  }
+
+  String databaseName() throws SQLException {
+    return catalog.databaseName().orElse("main");
+  }
+
+  Schema model() {
+    return model;
+  }
+
+  Naming naming() {
+    return naming;
+  }
+
+  TypeList types() {
+    if (types == null) {
+      types = new TypeList(this);
+    }
+    return types;
+  }
+
+  DescribedRoutines routines() throws SQLException {
+    if (routines == null) {
+      routines = new DescribedRoutines(this);
+    }
+    return routines;
+  }
+
+  Oid oidOf(Sequence sequence) {
+    long number =
+        sequence.isCounter()
+            ? model.relation(sequence.table()).oid() + Oid.COUNTER
+            : model.relation(sequence.name()).oid();
+    return naming.oid(Space.RELATION, number, SqlNames.lower(sequence.name()));
+  }
+
+  /** Returns the OID of a table or view, or {@link Oid#NONE}. */
+  Oid oidOf(String table) {
+    DescribedTable found = table(table);
+    return found == null ? Oid.NONE : found.oid();
   }
 
   Catalog catalog() {
     return catalog;
   }
 
-  /** Returns the indexes of a table that belong to none of its keys. */
+  /** Returns the indexes of a table that belong to none of its keys, without their companions. */
   List<SchemaObject> indexesOf(DescribedTable table) throws SQLException {
-    return catalog.indexesOf(table.name());
+    return catalog.indexesOf(table.name()).stream()
+        .filter(index -> index.kind() != SchemaObject.Kind.COMPANION_INDEX)
+        .toList();
   }
 
   /** Returns an index's name as PostgreSQL has it: in lower case, unless it is quoted. */
   static String nameOf(StoredDefinition index) {
     boolean quoted = index.sql().contains(SqlNames.quoted(index.name()));
-    return GeneratedNames.clipped(quoted ? index.name() : SqlNames.lower(index.name()));
+    String name = QualifiedName.localPart(index.name());
+    return GeneratedNames.clipped(quoted ? name : SqlNames.lower(name));
   }
 
   List<DescribedTable> tables() {
     if (tables == null) {
       tables =
           model.objects(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW).stream()
+              .filter(wanted::accepts)
               .map(SchemaObject::name)
-              .filter(wanted)
               .sorted(SqlNames.ORDER)
               .map(this::table)
               .filter(Objects::nonNull)
@@ -99,6 +156,11 @@ final class DescribedSchema {
     return tables().stream().filter(DescribedTable::isView).toList();
   }
 
+  /** Returns the views, including the materialized ones. */
+  List<DescribedTable> withQueries() {
+    return tables().stream().filter(table -> table.isView() || table.isMaterialized()).toList();
+  }
+
   /** Returns a table or view, even if it is not wanted; or null. */
   DescribedTable table(String name) {
     SchemaObject object = model.relation(name);
@@ -106,7 +168,10 @@ final class DescribedSchema {
         object != null
             && List.of(Kind.TABLE, Kind.VIRTUAL_TABLE, Kind.VIEW).contains(object.kind())
             && !model.isTemporary(object);
-    return isOfTheUser ? described.computeIfAbsent(name, key -> new DescribedTable(object)) : null;
+    return isOfTheUser
+        ? described.computeIfAbsent(
+            name, key -> new DescribedTable(object, model.materializedView(name), naming))
+        : null;
   }
 
   List<DescribedColumn> columns() throws SQLException {
@@ -127,7 +192,7 @@ final class DescribedSchema {
     return all;
   }
 
-  private List<DescribedColumn> columnsOf(DescribedTable table) throws SQLException {
+  List<DescribedColumn> columnsOf(DescribedTable table) throws SQLException {
     List<ColumnType> inferred = table.isView() ? inferredTypes(table) : List.of();
     List<DescribedColumn> own = new ArrayList<>();
     for (CatalogTable.Column column : catalog.columnsOf(table.name())) {
@@ -155,13 +220,25 @@ final class DescribedSchema {
         .orElse(null);
   }
 
-  /** The stored form declares every rowid INTEGER, even that of a BIGSERIAL. */
-  private static String ofTable(CatalogTable.Column column, DescribedTable table) {
-    return table
-        .column(column.name())
-        .map(written -> written.type().text())
-        .filter(type -> ColumnType.of(type).kind() == ColumnType.Kind.INTEGER)
-        .orElse(column.declaration());
+  /**
+   * The stored form declares every rowid INTEGER, even that of a BIGSERIAL. In an array, it tells
+   * neither REAL from DOUBLE PRECISION, nor TEXT from VARCHAR.
+   */
+  private String ofTable(CatalogTable.Column column, DescribedTable table) {
+    String written = table.column(column.name()).map(each -> each.type().text()).orElse(null);
+    if (written == null) {
+      return column.declaration();
+    } else if (ColumnType.of(written).kind() == ColumnType.Kind.INTEGER) {
+      return written;
+    } else if (ColumnType.of(column.declaration()).custom() instanceof ArrayType array
+        && List.of(ColumnType.REAL, ColumnType.TEXT).contains(array.element())) {
+      DescribedType element =
+          DescribedType.ofWritten(TypeNames.withBrackets(written, catalog)).element();
+      if (List.of("float8", "varchar").contains(element.internalName())) {
+        return element.internalName() + "[]";
+      }
+    }
+    return column.declaration();
   }
 
   /** SQLite knows the exact declaration of a column that a view passes on, but no other type. */
@@ -174,12 +251,30 @@ final class DescribedSchema {
 
   private List<ColumnType> inferredTypes(DescribedTable view) throws SQLException {
     try {
-      return new StandardTranslator(catalog)
-          .translate(ParsedStatement.of(everythingOf(view), Dialect.SQLITE))
-          .resultTypes();
+      var query =
+          new StandardTranslator(catalog)
+              .translate(ParsedStatement.of(everythingOf(view), Dialect.SQLITE));
+      return withDeclaredKeys(query.resultTypes(), query.description());
     } catch (StatementException invalidView) {
       return List.of();
     }
+  }
+
+  /**
+   * Gives integers the size that a query's result reports. To the binder, every serial key is a
+   * bigint, and released URLs keep that answer.
+   */
+  private List<ColumnType> withDeclaredKeys(List<ColumnType> bound, StatementTypes described) {
+    if (!catalog.options().numericOids() || described.columns().size() != bound.size()) {
+      return bound;
+    }
+    List<ColumnType> types = new ArrayList<>();
+    for (ColumnType type : bound) {
+      ColumnType shown = ColumnType.of(described.columns().get(types.size()).type().declaration());
+      boolean areIntegers = type.kind() == ColumnType.Kind.INTEGER && shown.kind() == type.kind();
+      types.add(areIntegers ? shown : type);
+    }
+    return types;
   }
 
   private static String everythingOf(DescribedTable table) {
@@ -224,11 +319,31 @@ final class DescribedSchema {
       List<DescribedConstraint> own = new ArrayList<>(table.constraints());
       Map<String, List<String>> unique = catalog.uniqueIndexes(table.name());
       for (SchemaObject index : indexesOf(table)) {
+        ExclusionIndex exclusion = Exclusions.written(index);
+        if (exclusion != null) {
+          own.add(
+              new DescribedConstraint(
+                  table,
+                  nameOf(index.stored()),
+                  null,
+                  List.of(),
+                  index.oid() + Oid.CONSTRAINT,
+                  index.oid(),
+                  exclusion));
+        }
         List<String> columns = unique.get(index.name());
         // ADD UNIQUE creates an index. Unlike that of CREATE INDEX, it has no written text.
         if (columns != null && !columns.contains("") && index.writtenText() == null) {
           Constraint.Rule rule = new Constraint.Unique(List.of(), null);
-          own.add(new DescribedConstraint(table, nameOf(index.stored()), rule, columns));
+          own.add(
+              new DescribedConstraint(
+                  table,
+                  nameOf(index.stored()),
+                  rule,
+                  columns,
+                  index.oid() + Oid.CONSTRAINT,
+                  index.oid(),
+                  index.stored().sql()));
         }
       }
       constraintsByTable.put(table.name(), own);

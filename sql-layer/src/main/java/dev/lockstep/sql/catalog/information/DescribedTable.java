@@ -2,6 +2,8 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.MaterializedView;
+import dev.lockstep.sql.catalog.Namespace.Space;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableModel;
@@ -11,10 +13,12 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +40,13 @@ final class DescribedTable {
 
   private final String name;
 
-  DescribedTable(SchemaObject object) {
+  private final Oid oid;
+
+  /** Null unless this is the table of a materialized view. */
+  private final MaterializedView materialized;
+
+  DescribedTable(SchemaObject object, MaterializedView materialized, Naming naming) {
+    this.materialized = materialized;
     this.object = object;
     this.stored = object.stored();
     this.written = parse(object);
@@ -56,6 +66,7 @@ final class DescribedTable {
         written.sql().contains(SqlNames.quoted(stored.name()))
             ? stored.name()
             : SqlNames.lower(stored.name());
+    this.oid = naming.oid(Space.RELATION, object.oid(), name);
   }
 
   /** Returns the tree of the written text, or else of the stored form. */
@@ -65,8 +76,23 @@ final class DescribedTable {
     return Objects.requireNonNull(parsed, () -> "cannot read " + object.stored().label());
   }
 
+  /** Returns the stored name, in the letter case that PostgreSQL would show. */
   String name() {
     return name;
+  }
+
+  Oid oid() {
+    return oid;
+  }
+
+  /** Returns the OID of the rule that, in PostgreSQL, holds a view's query. */
+  Oid ruleOid() {
+    return oid.part(Oid.RULE, "._RETURN");
+  }
+
+  /** Returns the stored name that something of this table has, such as a constraint. */
+  String sibling(String other) {
+    return QualifiedName.beside(name, QualifiedName.localPart(other));
   }
 
   /** Returns a name of this definition as PostgreSQL has it: in lower case, unless it is quoted. */
@@ -86,9 +112,27 @@ final class DescribedTable {
     return written.tree() instanceof Definition.CreateView;
   }
 
-  /** Returns the query of a view. */
+  boolean isMaterialized() {
+    return materialized != null;
+  }
+
+  boolean isPopulated() {
+    return materialized == null || materialized.isPopulated();
+  }
+
+  /** Returns PostgreSQL's letter for the kind of relation. */
+  String kind() {
+    return isMaterialized() ? "m" : isView() ? "v" : "r";
+  }
+
+  /** Returns the query of a view, which may be materialized. */
   String query() {
-    return text(((Definition.CreateView) written.tree()).query().span());
+    ParsedStatement view = viewWithQuery();
+    return ((Definition.CreateView) view.tree()).query().span().in(view.sql());
+  }
+
+  private ParsedStatement viewWithQuery() {
+    return isMaterialized() ? parse(materialized.query()) : written;
   }
 
   /** Returns the names in the FROM clauses of a view. */
@@ -109,7 +153,7 @@ final class DescribedTable {
         }
         super.join(join);
       }
-    }.statement(written.tree());
+    }.statement(viewWithQuery().tree());
     names.removeAll(commonTables);
     return names;
   }
@@ -159,15 +203,29 @@ final class DescribedTable {
       return List.of();
     }
     ConstraintNames names = new ConstraintNames(object.table());
-    return names.constraints().stream()
-        .map(
-            each ->
-                new DescribedConstraint(
-                    this,
-                    GeneratedNames.clipped(foldedConstraint(names.of(each), names.columnsOf(each))),
-                    each.rule(),
-                    names.columnsOf(each)))
-        .toList();
+    List<TableModel.Clause> clauses = names.constraints();
+    List<Long> numbers =
+        Oid.ofConstraints(
+            oid.number(),
+            clauses.stream()
+                .map(each -> each.kind().name() + positions(names.columnsOf(each)))
+                .toList());
+    List<DescribedConstraint> all = new ArrayList<>();
+    for (TableModel.Clause each : clauses) {
+      List<String> columns = names.columnsOf(each);
+      String own = GeneratedNames.clipped(foldedConstraint(names.of(each), columns));
+      long number = numbers.get(all.size());
+      all.add(
+          new DescribedConstraint(
+              this,
+              own,
+              each.rule(),
+              columns,
+              number,
+              number + 1,
+              object.table().text(each.span())));
+    }
+    return all;
   }
 
   /** A generated name has the case of the table and columns of which it is made. */
@@ -175,7 +233,8 @@ final class DescribedTable {
     String result = folded(constraint);
     if (!written.sql().contains(constraint)) {
       String columnPart = columns.stream().map(this::folded).collect(Collectors.joining("_"));
-      for (String start : List.of(name + "_", name + "_" + columnPart)) {
+      String table = QualifiedName.localPart(name);
+      for (String start : List.of(table + "_", table + "_" + columnPart)) {
         if (result.regionMatches(true, 0, start, 0, start.length())) {
           result = start + result.substring(start.length());
         }

@@ -1,13 +1,12 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.runtime.value.IntervalType;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
-import dev.lockstep.sql.runtime.value.TypeDefinition;
-import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.TypeNames;
@@ -25,21 +24,11 @@ import java.util.stream.Stream;
  * @param sizes the numbers in the declaration's parentheses
  */
 public record DescribedType(String internalName, ColumnType type, List<Integer> sizes) {
-  /** The types of {@code pg_catalog} that have no {@link TypeDefinition}. */
-  private static final String STANDARD =
-      "bool int2 int4 int8 float4 float8 numeric text varchar bpchar date time timestamp"
-          + " timestamptz uuid macaddr xml";
-
-  static final List<String> BUILT_IN =
-      Stream.concat(
-              Stream.of(STANDARD.split(" ")),
-              TypeRegistry.ALL.stream()
-                  .filter(type -> type.extension() == null)
-                  .map(type -> SqlNames.lower(type.name())))
-          .toList();
-
   private static final String USER_DEFINED = "USER-DEFINED";
   private static final Pattern SIZES = Pattern.compile("\\(\\s*(\\d{1,9})(?:\\s*,\\s*(\\d{1,9}))?");
+
+  private static final Pattern SINGLE_PRECISION =
+      Pattern.compile("real|float4|float\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
 
   /** PostgreSQL adds the size of a value's header to the modifier of a type of variable length. */
   private static final int HEADER_BYTES = 4;
@@ -62,6 +51,15 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
             : List.of());
   }
 
+  /** Describes a type as a client writes it. */
+  static DescribedType ofWritten(String type) {
+    return of(type.replace("\"", "").replaceFirst("(?i)\\sARRAY\\b", "[]"));
+  }
+
+  static DescribedType baseOf(Domain domain) {
+    return ofWritten(domain.baseType());
+  }
+
   /** Describes a type in a routine's signature, where it may also be a domain or a table's row. */
   public static DescribedType ofRoutine(String type, Catalog catalog) throws SQLException {
     String written = TypeNames.withBrackets(type, catalog);
@@ -71,7 +69,7 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
     if (catalog.types().contains(name) || catalog.isUsed(name)) {
       return new DescribedType(dimension + name, ColumnType.ANY, List.of());
     }
-    return of(written.replace("\"", "").replaceFirst("(?i)\\sARRAY\\b", "[]"));
+    return ofWritten(written);
   }
 
   private static String internalName(ColumnType type, String declared) {
@@ -82,7 +80,7 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
       case BOOLEAN -> "bool";
       case INTEGER -> "int" + type.size() / Byte.SIZE;
       case DECIMAL -> "numeric";
-      case REAL -> declared.matches("real|float4") ? "float4" : "float8";
+      case REAL -> SINGLE_PRECISION.matcher(declared).matches() ? "float4" : "float8";
       case TEXT ->
           declared.contains("var") ? "varchar" : declared.contains("char") ? "bpchar" : "text";
       case TIMESTAMP ->
@@ -95,37 +93,14 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
     };
   }
 
+  /** Returns null for an array, and for a type of the user or of an extension. */
+  BuiltInType builtIn() {
+    return type.custom() instanceof EnumType ? null : BuiltInType.named(internalName);
+  }
+
+  /** Returns the name in {@code data_type}. */
   String name() {
-    TypeDefinition definition = TypeRegistry.named(internalName);
-    if (definition != null) {
-      return definition.extension() == null ? internalName : USER_DEFINED;
-    }
-    return switch (internalName) {
-      case "bool" -> "boolean";
-      case "int2" -> "smallint";
-      case "int4" -> "integer";
-      case "int8" -> "bigint";
-      case "float4" -> "real";
-      case "float8" -> "double precision";
-      case "varchar" -> "character varying";
-      case "bpchar" -> "character";
-      case "time", "timestamp" -> internalName + " without time zone";
-      case "timestamptz" -> "timestamp with time zone";
-      case "numeric",
-          "text",
-          "date",
-          "uuid",
-          "macaddr",
-          "xml",
-          "oid",
-          "point",
-          "record",
-          "trigger",
-          "void",
-          "tsvector" ->
-          internalName;
-      default -> isArray() ? "ARRAY" : USER_DEFINED;
-    };
+    return isArray() ? "ARRAY" : builtIn() == null ? USER_DEFINED : builtIn().sqlName();
   }
 
   String nameInCast() {
@@ -135,19 +110,8 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
     return name().equals(USER_DEFINED) || internalName.equals("bpchar") ? internalName : name();
   }
 
-  /** Returns what identifies the type in the {@link CatalogViews}. */
-  String oid() {
-    if (type.custom() instanceof EnumType named) {
-      return Sequence.spelled(named.name());
-    }
-    if (isArray()) {
-      return element().oid() + "[]";
-    }
-    return internalName.equals("bpchar") ? name() : nameInCast();
-  }
-
   boolean isArray() {
-    return internalName.startsWith("_");
+    return internalName.startsWith("_") && !(type.custom() instanceof EnumType);
   }
 
   /** Returns the sizes in one number, as in {@code atttypmod}. It is -1 if there are none. */
@@ -164,28 +128,10 @@ public record DescribedType(String internalName, ColumnType type, List<Integer> 
     };
   }
 
-  /** Returns PostgreSQL's letter for a built-in type's category. */
-  String category() {
-    TypeDefinition definition = TypeRegistry.named(internalName);
-    if (definition != null) {
-      return String.valueOf(definition.category());
-    }
-    return switch (internalName) {
-      case "bool" -> "B";
-      case "int2", "int4", "int8", "float4", "float8", "numeric" -> "N";
-      case "text", "varchar", "bpchar" -> "S";
-      case "date", "time", "timestamp", "timestamptz" -> "D";
-
-      default -> "U";
-    };
-  }
-
-  String schema() {
-    return element().name().equals(USER_DEFINED) ? View.SCHEMA : "pg_catalog";
-  }
-
-  private DescribedType element() {
-    return new DescribedType(internalName.replaceFirst("^_", ""), type, sizes);
+  /** Returns the type of an array's elements, and any other type itself. */
+  DescribedType element() {
+    ColumnType element = type.custom() instanceof ArrayType array ? array.element() : type;
+    return isArray() ? new DescribedType(internalName.substring(1), element, sizes) : this;
   }
 
   Integer length() {

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.bind.SchemaViews;
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -19,12 +20,12 @@ import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -36,8 +37,14 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   public static final String NAME = "information_schema";
 
   private static final Pattern MENTION =
-      Pattern.compile("(?i)pg_|reg(class|type|namespace)|format_type|_description|" + NAME);
+      Pattern.compile(
+          "(?i)pg_|reg(class|type|namespace|proc|role)|format_type|_description|(::|\\bAS\\s)\\s*oid|"
+              + "has_(table|schema)_privilege|"
+              + NAME);
   private static final Set<String> SEQUENCE_CALLS = Set.of("nextval", "currval", "setval");
+
+  /** Where a query reads a view. */
+  private record Place(QueryTree.Select select, QueryTree.Join join) {}
 
   private final Catalog catalog;
   private final boolean isStored;
@@ -49,7 +56,8 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   private final Set<Expression> unread = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final List<QueryTree.Named> views = new ArrayList<>();
-  private final Map<QueryTree.Named, Predicate<String>> filters = new IdentityHashMap<>();
+  private final Map<QueryTree.Named, Place> places = new IdentityHashMap<>();
+  private final OidValues oids = new OidValues(() -> ObjectLookup.everything(schema()));
   private final Map<QueryTree.Named, View<?>> built = new IdentityHashMap<>();
   private boolean needsAllColumns;
 
@@ -80,7 +88,7 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   /** Whether the translation holds rows of the catalog. */
   public boolean wasRead() {
-    return described != null || !built.isEmpty();
+    return described != null;
   }
 
   @Override
@@ -103,13 +111,28 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
                   + " is not supported; use sqlite_schema, or JDBC's metadata")
           .at(table.span());
     }
-    String query =
-        view(table)
-            .inSchema(schema().catalog().schemaName())
-            .subquery(
-                column -> needsAllColumns || names.contains(column),
-                schema().catalog().databaseName().orElse(View.CATALOG));
-    return Paraphrases.renamed(query, columns);
+    View<?> view = view(table);
+    Template query =
+        Paraphrases.renamed(
+            view.subquery(column -> needsAllColumns || names.contains(column), schema()), columns);
+    noteOids(view, query);
+    return query;
+  }
+
+  /** Lets {@link #oids} recognise the columns of OIDs in a view's query. */
+  private void noteOids(View<?> view, Template query) {
+    new TreeWalker<RuntimeException>() {
+      @Override
+      protected void select(QueryTree.Select select) {
+        for (QueryTree.Output output : select.outputs()) {
+          List<Oid> values = output.alias() == null ? null : view.oidsIn(output.alias());
+          if (values != null) {
+            oids.addColumn(output.alias(), output.expression(), values);
+          }
+        }
+        super.select(select);
+      }
+    }.expression(query.body());
   }
 
   private static String ownerOf(QueryTree.Named table) {
@@ -118,48 +141,69 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
 
   private View<?> view(QueryTree.Named table) throws StatementException, SQLException {
     if (!built.containsKey(table)) {
-      Predicate<String> filter = filters.get(table);
-      DescribedSchema wanted = filter == null ? schema() : new DescribedSchema(catalog, filter);
+      DescribedSchema wanted = schema().limitedTo(filterOf(table));
       built.put(table, CatalogViews.named(ownerOf(table), SqlNames.lower(table.name()), wanted));
     }
     return built.get(table);
   }
 
+  private TableFilter filterOf(QueryTree.Named table) throws StatementException, SQLException {
+    Place place = places.get(table);
+    TableFilter.Columns columns = CatalogViews.tableColumns(table.name());
+    return place == null || columns == null
+        ? TableFilter.ALL
+        : TableFilter.of(
+            place.select(),
+            place.join(),
+            columns,
+            node -> ObjectLookup.constantRelation(node, schema()),
+            catalog.schema());
+  }
+
   @Override
-  public Template definitionOf(Expression node) throws StatementException, SQLException {
-    String sql = sqlOf(node);
-    return sql == null ? null : Template.of(sql);
+  public boolean defines(Expression node) {
+    return lookups.contains(node)
+        || (!views.isEmpty()
+            && (vectors.contains(node) || SequenceViews.isGreatest(node) || isCastToName(node)));
   }
 
-  private String sqlOf(Expression node) throws StatementException, SQLException {
+  /** Whether this is a cast to one of the types in which PostgreSQL's catalog holds texts. */
+  private static boolean isCastToName(Expression node) {
+    return (node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST)
+        && (SqlNames.same(node.name(), "name") || node.name().equals("\"char\""));
+  }
+
+  @Override
+  public Template definitionOf(Expression node, List<Bound> operands)
+      throws StatementException, SQLException {
+    return Template.of(sqlOf(node, operands));
+  }
+
+  private String sqlOf(Expression node, List<Bound> operands)
+      throws StatementException, SQLException {
     if (vectors.contains(node)) {
-      return views.isEmpty() ? null : Vectors.definitionOf(node);
-    } else if (!views.isEmpty() && SequenceViews.isGreatest(node)) {
-      return SequenceViews.GREATEST;
-    } else if (Oids.isNumberTest(node) && isOid(node.operand(0)) && !isOid(node.operand(1))) {
-      return Oids.numberTest(node);
+      return Vectors.definitionOf(node);
+    } else if (isCastToName(node)) {
+      return "CAST(?1 AS TEXT)";
     } else if (!lookups.contains(node)) {
-      return null;
-    } else if (CatalogFunctions.isCall(node)) {
-      return CatalogFunctions.definitionOf(node, schema());
+      return SequenceViews.GREATEST;
     }
-    ObjectLookup lookup = ObjectLookup.of(node);
-    if (isOid(node.operand(0))) {
-      return lookup.nameOfOid(schema());
-    }
-    return lookup.needsOid() ? null : lookup.sql("?1", schema());
+    return CatalogFunctions.isCall(node)
+        ? CatalogFunctions.definitionOf(new CatalogCall(node, operands, oids, schema()))
+        : ObjectLookup.of(node).sql(operands.get(0), oids, schema());
   }
 
-  /** Whether a value is a column of OIDs in one of the statement's views. */
-  private boolean isOid(Expression value) throws StatementException, SQLException {
-    for (QueryTree.Named table : views) {
-      if (value.form() == Form.COLUMN
-          && CatalogViews.has(ownerOf(table), table.name())
-          && view(table).holdsOids(SqlNames.lower(value.name()))) {
-        return true;
+  @Override
+  public Map<Integer, Template> conversionsOf(List<Compared> values)
+      throws StatementException, SQLException {
+    Map<Integer, Template> templates = new HashMap<>();
+    List<String> conversions = oids.conversionsOf(values);
+    for (int i = 0; i < conversions.size(); i++) {
+      if (conversions.get(i) != null) {
+        templates.put(i, Template.of(conversions.get(i)));
       }
     }
-    return false;
+    return templates;
   }
 
   @Override
@@ -182,13 +226,18 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   protected void select(QueryTree.Select select) {
     for (QueryTree.Join join : select.from()) {
       if (join.source() instanceof QueryTree.Named named && describes(named)) {
-        String column = CatalogViews.tableColumn(named.name());
-        if (column != null) {
-          filters.put(named, TableFilter.of(select, join, column));
-        }
+        places.put(named, new Place(select, join));
       }
     }
     super.select(select);
+  }
+
+  @Override
+  protected void commonTable(QueryTree.CommonTable table) {
+    if (table.query().selects().size() > 1) {
+      oids.expectRecursion();
+    }
+    super.commonTable(table);
   }
 
   @Override
@@ -214,7 +263,8 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
     needsAllColumns |= node.form() == Form.STAR && !unread.contains(node);
     if (Vectors.takesArrays(node)) {
       node.operands().stream().filter(Vectors::isVector).forEach(vectors::add);
-    } else if (Vectors.isElement(node)) {
+    }
+    if (Vectors.isElement(node)) {
       vectors.add(node);
     } else if (node.form() == Form.COLUMN) {
       names.add(node.name());

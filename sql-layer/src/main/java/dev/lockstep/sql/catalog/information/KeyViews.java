@@ -1,27 +1,27 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
 /** The views of {@code pg_catalog} about constraints and indexes. */
 final class KeyViews {
-  /** The access method of all indexes. */
-  static final String METHOD = "btree";
+  /** The access methods of indexes, with PostgreSQL's numbers. The first is the default. */
+  private static final List<Oid> METHODS =
+      List.of(new Oid(403, "btree"), new Oid(783, "gist"), new Oid(2742, "gin"));
 
   /** The flags of {@code indoption} for DESC, and for NULLS FIRST, which it implies. */
   private static final int DESCENDING = 3;
 
-  record DomainCheck(Domain domain, String name) {
-    String oid() {
-      return Sequence.spelled(domain.name()) + "." + Sequence.spelled(name);
+  record DomainCheck(Domain domain, Oid type, String name, long number) {
+    Oid oid() {
+      return new Oid(number, type.name() + "." + Naming.local(name));
     }
 
     String condition() {
@@ -38,18 +38,18 @@ final class KeyViews {
         each -> each.foreignKey() == null ? null : schema.table(each.foreignKey().parent().name());
     return new View<>(all)
         .oid("oid", DescribedConstraint::oid)
-        .text("conname", DescribedConstraint::name)
-        .oid("connamespace", each -> View.SCHEMA)
-        .text("contype", each -> SqlNames.lower(each.type().substring(0, 1)))
+        .localName("conname", DescribedConstraint::name)
+        .oid("connamespace", each -> schema.naming().namespaceOf(each.table().name()))
+        .text("contype", DescribedConstraint::letter)
         .bool("condeferrable", each -> each.hasDeferral(Constraint.Deferral::deferrable))
         .bool("condeferred", each -> each.hasDeferral(Constraint.Deferral::initiallyDeferred))
-        .oid("conrelid", each -> Oids.of(each.table()))
-        .oid("confrelid", parent.andThen(Oids::of))
+        .oid("conrelid", each -> each.table().oid())
+        .oid("confrelid", parent.andThen(table -> table == null ? Oid.NONE : table.oid()))
         .text("confupdtype", each -> action(each, Definition.Event.UPDATE))
         .text("confdeltype", each -> action(each, Definition.Event.DELETE))
-        .bool("convalidated", each -> true)
+        .always(true, "convalidated")
         .noOids("contypid")
-        .array("conkey", "SMALLINT", each -> each.table().positions(each.columns()))
+        .array("conkey", "SMALLINT", DescribedConstraint::positions)
         .array(
             "confkey",
             "SMALLINT",
@@ -57,33 +57,46 @@ final class KeyViews {
                 parent.apply(each) == null
                     ? null
                     : parent.apply(each).positions(each.parentColumns(schema)))
-        .text(
+        .sql(
             "conbin",
             each -> each.isCheck() ? "(" + each.table().condition(each.name()) + ")" : null)
-        .followedBy(ofDomains(schema));
+        .oid("conindid", each -> each.indexOid(schema))
+        .text(
+            "confmatchtype",
+            each -> each.foreignKey() == null ? " " : each.matchesFull() ? "f" : "s")
+        .bool("connoinherit", each -> !each.isCheck())
+        .followedBy(ofDomains(schema))
+        .always(true, "conislocal")
+        .always(0, "coninhcount")
+        .noOids("conparentid");
   }
 
   static List<DomainCheck> domainChecks(DescribedSchema schema) {
-    return schema.catalog().types().domains().stream()
-        .flatMap(
-            domain -> domain.checks().keySet().stream().map(name -> new DomainCheck(domain, name)))
-        .toList();
+    List<DomainCheck> all = new ArrayList<>();
+    for (Domain domain : schema.catalog().types().domains()) {
+      Oid type = schema.types().ofUser(domain.name()).oid();
+      Iterator<Long> numbers =
+          Oid.ofConstraints(type.number(), List.copyOf(domain.checks().values())).iterator();
+      domain
+          .checks()
+          .keySet()
+          .forEach(name -> all.add(new DomainCheck(domain, type, name, numbers.next())));
+    }
+    return all;
   }
 
   private static View<?> ofDomains(DescribedSchema schema) {
     return new View<>(domainChecks(schema))
         .oid("oid", DomainCheck::oid)
-        .text("conname", DomainCheck::name)
-        .oid("connamespace", check -> View.SCHEMA)
-        .text("contype", check -> "c")
-        .bool("condeferrable", check -> false)
-        .bool("condeferred", check -> false)
-        .noOids("conrelid", "confrelid")
-        .text("confupdtype", check -> " ")
-        .text("confdeltype", check -> " ")
-        .bool("convalidated", check -> true)
-        .oid("contypid", check -> Sequence.spelled(check.domain().name()))
-        .text("conbin", DomainCheck::condition);
+        .localName("conname", DomainCheck::name)
+        .oid("connamespace", check -> schema.naming().namespaceOf(check.domain().name()))
+        .always("c", "contype")
+        .always(false, "condeferrable", "condeferred", "connoinherit")
+        .noOids("conrelid", "confrelid", "conindid")
+        .always(" ", "confupdtype", "confdeltype", "confmatchtype")
+        .always(true, "convalidated")
+        .oid("contypid", DomainCheck::type)
+        .sql("conbin", DomainCheck::condition);
   }
 
   private static String action(DescribedConstraint constraint, Definition.Event event) {
@@ -99,14 +112,16 @@ final class KeyViews {
     };
   }
 
-  static View<?> indexKeys(DescribedSchema schema) throws StatementException, SQLException {
+  static View<?> indexKeys(DescribedSchema schema) throws SQLException {
+    Function<DescribedIndex, String> zeros =
+        index -> Vectors.of(index.keys().stream().map(key -> 0));
     return new View<>(DescribedIndex.all(schema))
         .oid("indexrelid", DescribedIndex::oid)
-        .oid("indrelid", index -> Oids.of(index.table()))
+        .oid("indrelid", index -> index.table().oid())
         .bool("indisunique", DescribedIndex::unique)
         .bool("indisprimary", DescribedIndex::primary)
-        .bool("indisclustered", index -> false)
-        .bool("indisvalid", index -> true)
+        .always(false, "indisclustered")
+        .always(true, "indisvalid")
         .number("indnatts", index -> index.keys().size())
         .number("indnkeyatts", index -> index.keys().size())
         .text(
@@ -115,18 +130,37 @@ final class KeyViews {
             "indoption",
             index ->
                 Vectors.of(index.keys().stream().map(key -> key.descending() ? DESCENDING : 0)))
-        .text("indpred", DescribedIndex::condition);
+        .sql("indpred", DescribedIndex::condition)
+        .sql("indexprs", DescribedIndex::expressions)
+        .text("indclass", zeros)
+        .text("indcollation", zeros)
+        .always(true, "indimmediate", "indisready", "indislive")
+        .bool("indisexclusion", index -> index.exclusion() != null)
+        .always(false, "indcheckxmin", "indisreplident")
+        .bool("indnullsnotdistinct", DescribedIndex::hasEqualNulls);
   }
 
-  static View<?> indexes(DescribedSchema schema) throws StatementException, SQLException {
+  static View<?> indexes(DescribedSchema schema) throws SQLException {
     return new View<>(DescribedIndex.all(schema))
-        .text("schemaname", index -> View.SCHEMA)
-        .text("tablename", index -> index.table().name())
-        .text("indexname", DescribedIndex::name)
-        .text("indexdef", DescribedIndex::definition);
+        .schemaOf("schemaname", DescribedIndex::name)
+        .localName("tablename", index -> index.table().name())
+        .localName("indexname", DescribedIndex::name)
+        .text("indexdef", index -> index.definition(schema.naming()))
+        .nulls("TEXT", "tablespace");
+  }
+
+  static Oid methodOf(DescribedIndex index) {
+    return METHODS.stream()
+        .filter(method -> method.name().equals(index.method()))
+        .findFirst()
+        .orElse(METHODS.get(0));
   }
 
   static View<?> methods() {
-    return new View<>(List.of(METHOD)).oid("oid", name -> name).text("amname", name -> name);
+    return new View<>(METHODS)
+        .oid("oid", method -> method)
+        .text("amname", Oid::name)
+        .always(OidForms.NO_NAME, "amhandler")
+        .always("i", "amtype");
   }
 }

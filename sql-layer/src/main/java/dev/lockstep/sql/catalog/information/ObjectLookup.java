@@ -1,129 +1,250 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.catalog.Namespace.Space;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.catalog.information.OidValues.Known;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * A cast such as {@code 't'::regclass}, or a call such as {@code to_regclass('t')}. Both find an
- * object's OID by its name. If there is no such object, the cast fails and the call gives NULL.
- *
- * @param type regclass, regtype, regnamespace or regprocedure
+ * object by a name or a number, and give the name of its {@link Oid}. If no object has a name, the
+ * cast fails and the call gives NULL. A cast to {@code oid} gives the form that columns have.
  */
-record ObjectLookup(Expression node, String type) {
-  private static final Set<String> TYPES =
-      Set.of("regclass", "regtype", "regnamespace", "regprocedure");
+record ObjectLookup(Expression node, Type type, boolean isArray) {
+  /** The types, with the error for a name that nothing has. */
+  enum Type {
+    OID(SqlState.INVALID_TEXT_REPRESENTATION),
+    REGCLASS(SqlState.UNDEFINED_TABLE),
+    REGTYPE(SqlState.UNDEFINED_OBJECT),
+    REGNAMESPACE(SqlState.INVALID_SCHEMA_NAME),
+    REGROLE(SqlState.UNDEFINED_OBJECT),
+    REGPROC(SqlState.UNDEFINED_FUNCTION),
+    REGPROCEDURE(SqlState.UNDEFINED_FUNCTION);
+
+    private final SqlState missing;
+
+    Type(SqlState missing) {
+      this.missing = missing;
+    }
+
+    boolean isOfRoutines() {
+      return this == REGPROC || this == REGPROCEDURE;
+    }
+  }
 
   /** Returns null for any other expression. */
   static ObjectLookup of(Expression node) {
-    String type = "";
+    String name = "";
+    String element = null;
     if (node.form() == Form.CAST || node.form() == Form.POSTFIX_CAST) {
-      type = SqlNames.lower(node.name());
-    } else if (node.form() == Form.CALL && node.name().startsWith("to_")) {
-      type = node.name().substring("to_".length());
+      element = TypeNames.elementOf(node.name());
+      name = element == null ? node.name() : element;
+    } else if (node.form() == Form.CALL && node.name().startsWith("to_reg")) {
+      name = node.name().substring("to_".length());
     }
-    return TYPES.contains(type) && node.operands().size() == 1
-        ? new ObjectLookup(node, type)
-        : null;
-  }
-
-  /** Whether the type is one that only an OID of the catalog can be cast to. */
-  boolean needsOid() {
-    return type.equals("regprocedure");
-  }
-
-  /** Returns the SQL that gives the name of the object whose OID is {@code ?1}. */
-  String nameOfOid(DescribedSchema schema) throws SQLException {
-    String name =
-        needsOid()
-            ? "coalesce(" + CatalogFunctions.ofRoutine(schema, RoutineViews::signature) + ", ?1)"
-            : "?1";
-    return "CASE WHEN ?1 = '%s' THEN '-' ELSE %s END".formatted(Oids.NONE, name);
-  }
-
-  /** Returns the SQL that gives the OID, given that of the name. */
-  String sql(String name, DescribedSchema schema) throws StatementException, SQLException {
-    Map<String, String> oids = oidsByName(schema);
-    boolean mustExist = node.form() != Form.CALL;
-    if (node.operand(0).form() == Form.STRING) {
-      String written = node.operand(0).name();
-      String oid = oids.get(key(written));
-      if (oid == null && mustExist) {
-        throw Refusal.of(missingState(), "there is no " + type + " " + written).at(node.span());
+    for (Type type : Type.values()) {
+      if (SqlNames.same(type.name(), name) && node.operands().size() == 1) {
+        return element != null && type == Type.REGROLE
+            ? null
+            : new ObjectLookup(node, type, element != null);
       }
-      return "CAST(" + (oid == null ? "NULL" : Words.string(oid)) + " AS TEXT)";
     }
-    oids.put("", null);
-    String names =
-        new View<>(List.copyOf(oids.keySet()))
-            .text("lockstep_name", key -> key)
-            .text("lockstep_oid", oids::get)
-            .subquery(column -> true, View.CATALOG);
-    String failure =
-        new InvalidValueException(missingState().code(), "there is no such " + type).encoded();
-    return ("(SELECT CASE WHEN count(*) > 0 THEN max(lockstep_oid) ELSE CAST(%s AS TEXT) END FROM"
-            + " %s WHERE lockstep_name = lower(replace(coalesce(CAST(%s AS TEXT), ''), '\"', '')))")
-        .formatted(
-            mustExist ? "lockstep_error(" + Words.string(failure) + ")" : "NULL", names, name);
+    return null;
   }
 
-  private Map<String, String> oidsByName(DescribedSchema schema)
+  /** Returns the number in a literal, or in the lookup of a relation by a literal; or null. */
+  static Long constantRelation(Expression node, DescribedSchema schema) throws SQLException {
+    ObjectLookup lookup = of(node);
+    if (lookup == null) {
+      return node.form() == Form.NUMBER && isDigits(node.name()) ? Long.valueOf(node.name()) : null;
+    } else if (lookup.isArray) {
+      return null;
+    } else if (lookup.type == Type.OID) {
+      return constantRelation(node.operand(0), schema);
+    }
+    Oid found =
+        lookup.type == Type.REGCLASS && node.operand(0).form() == Form.STRING
+            ? relation(node.operand(0).name(), schema)
+            : null;
+    return found == null ? null : found.number();
+  }
+
+  /** Returns the relation that a text names, or null. */
+  static Oid relation(String written, DescribedSchema schema) throws SQLException {
+    return find(Type.REGCLASS, written, schema);
+  }
+
+  /** Returns the OIDs of all relations, types, schemas and routines. */
+  static List<Oid> everything(DescribedSchema schema) throws SQLException {
+    List<Oid> all = new ArrayList<>(new ObjectKeys(schema).ofRelations().values());
+    all.addAll(schema.types().oids());
+    all.addAll(schema.naming().namespaces());
+    for (Routine routine : schema.catalog().routines().all()) {
+      all.add(schema.routines().oidOf(routine));
+    }
+    return all;
+  }
+
+  private static boolean isDigits(String text) {
+    return text.matches("\\d{1,10}");
+  }
+
+  /** Returns the definition of this lookup, and tells {@code oids} what its result identifies. */
+  String sql(Bound operand, OidValues oids, DescribedSchema schema)
       throws StatementException, SQLException {
-    Map<String, String> oids = new TreeMap<>(Map.of(Oids.NONE, "-"));
-    switch (type) {
-      case "regclass" -> {
-        for (String view : CatalogViews.names()) {
-          oids.putAll(Map.of(view, view, CatalogViews.NAME + "." + view, view));
-        }
-        ClassViews.relations(schema).forEach(each -> put(oids, each.name(), each.oid()));
-      }
-      case "regtype" -> {
-        oids.putAll(Map.of("int", "integer", "decimal", "numeric"));
-        for (TypeViews.Type each : TypeViews.scalars(schema)) {
-          String oid = each.oid();
-          put(oids, each.name(), oid);
-          put(oids, oid, oid);
-          put(oids, oid + "[]", oid + "[]");
-        }
-      }
-      default -> CatalogViews.schemas(schema).forEach(name -> oids.put(name, name));
+    Known known = oids.of(operand);
+    if (isArray) {
+      return asArray(schema);
+    } else if (type == Type.OID) {
+      return asOid(operand, known, oids, schema);
+    } else if (type == Type.REGROLE) {
+      return asRole(operand, known, oids);
+    } else if (operand.literal() instanceof String written) {
+      return ofLiteral(written, oids, schema);
     }
-    String prefix = View.SCHEMA + ".";
-    for (String name : List.copyOf(oids.keySet())) {
-      if (name.startsWith(prefix)) {
-        oids.put(
-            key(schema.catalog().schemaName()) + "." + name.substring(prefix.length()),
-            oids.get(name));
+    boolean isOid = known != null || operand.is(SqlType.Kind.INTEGER);
+    if (known != null && known.isComplete() && !known.isAlias() && !type.isOfRoutines()) {
+      oids.add(node, known);
+      return shown(operand.is(SqlType.Kind.INTEGER) ? OidForms.name("?1", known.oids()) : "?1");
+    }
+    Map<String, Oid> all = byKey(type, schema);
+    Set<Oid> objects = new LinkedHashSet<>(all.values());
+    oids.add(node, new Known(objects, true, type.isOfRoutines()));
+    if (isOid) {
+      String name =
+          Lookup.of(objects, Oid::number, Oid::name).sql(oids.numberOf("?1", operand, objects));
+      return shown("coalesce(" + name + ", CAST(?1 AS TEXT))");
+    }
+    return ofText("?1", all);
+  }
+
+  private static String shown(String name) {
+    return "coalesce(nullif(%s, '0'), CASE WHEN CAST(?1 AS TEXT) = '0' THEN '%s' END)"
+        .formatted(name.equals("?1") ? "CAST(?1 AS TEXT)" : name, OidForms.NO_NAME);
+  }
+
+  /** An array of {@code oid} holds numbers for every client. */
+  private String asArray(DescribedSchema schema) throws SQLException {
+    if (type == Type.OID) {
+      return "CAST(?1 AS BIGINT[])";
+    }
+    return ("CASE WHEN CAST(?1 AS TEXT[]) IS NOT NULL THEN ARRAY(SELECT %s FROM unnest(CAST(?1 AS"
+            + " TEXT[])) WITH ORDINALITY AS lockstep_oids (lockstep_oid, lockstep_place) ORDER BY"
+            + " lockstep_place) END")
+        .formatted(ofText("lockstep_oid", byKey(type, schema)));
+  }
+
+  private String asOid(Bound operand, Known known, OidValues oids, DescribedSchema schema)
+      throws StatementException, SQLException {
+    if (known == null) {
+      return "CAST(?1 AS BIGINT)";
+    }
+    oids.add(node, known);
+    return schema.showsNumbers() || operand.is(SqlType.Kind.INTEGER)
+        ? "CAST(" + oids.numberOf("?1", operand, List.of()) + " AS BIGINT)"
+        : "CAST(?1 AS TEXT)";
+  }
+
+  private String ofLiteral(String written, OidValues oids, DescribedSchema schema)
+      throws StatementException, SQLException {
+    Oid found = find(type, written, schema);
+    if (found == null && node.form() != Form.CALL) {
+      throw Refusal.of(type.missing, "there is no " + typeName() + " " + written).at(node.span());
+    }
+    oids.add(node, new Known(found == null ? Set.of() : Set.of(found), true, type.isOfRoutines()));
+    return OidForms.constant(found == null ? null : found.name());
+  }
+
+  private static Oid find(Type type, String written, DescribedSchema schema) throws SQLException {
+    String key = Naming.key(written);
+    if (type == Type.REGCLASS) {
+      // A table can be found without describing the others.
+      for (SchemaObject table : schema.model().objects(Kind.TABLE, Kind.VIEW)) {
+        if (schema.naming().keysOf(Space.RELATION, table.name()).contains(key)
+            && schema.table(table.name()) != null) {
+          return schema.oidOf(table.name());
+        }
       }
     }
-    return oids;
+    Map<String, Oid> all = byKey(type, schema);
+    if (isDigits(written)) {
+      long number = Long.parseLong(written);
+      return all.values().stream()
+          .filter(each -> each.number() == number)
+          .findAny()
+          .orElse(new Oid(number, number == 0 ? OidForms.NO_NAME : written));
+    } else if (type == Type.REGTYPE) {
+      return all.getOrDefault(key, all.get(ObjectKeys.typeKey(key)));
+    }
+    return all.get(type == Type.REGPROCEDURE ? new ObjectKeys(schema).signatureKey(key) : key);
   }
 
-  private static void put(Map<String, String> oids, String name, String oid) {
-    oids.put(key(name), oid);
-    oids.put(View.SCHEMA + "." + key(name), oid);
+  /** Returns the SQL for a text that is computed. It may hold a number, as a variable's does. */
+  private String ofText(String value, Map<String, Oid> all) {
+    Lookup names = new Lookup().add(0, OidForms.NO_NAME);
+    all.forEach((key, oid) -> names.add(key, oid.name()));
+    all.values().forEach(oid -> names.add(oid.number(), oid.name()));
+    String found = names.sql("lower(replace(CAST(" + value + " AS TEXT), '\"', ''))");
+    if (node.form() == Form.CALL) {
+      return found;
+    }
+    return "coalesce(%s, CASE WHEN %s THEN CAST(%s AS TEXT) ELSE %s END)"
+        .formatted(found, OidForms.isDigits(value), value, failure(value));
   }
 
-  /** As everywhere in Lockstep, names are found regardless of their case. */
-  private static String key(String name) {
-    return SqlNames.lower(name.replace("\"", ""));
+  /** Whether a role exists is known only when the statement runs. */
+  private String asRole(Bound operand, Known known, OidValues oids) {
+    String key = "?1";
+    if (operand.literal() instanceof String written && !isDigits(written)) {
+      String name =
+          written.startsWith("\"") ? Words.of(written).unquoted(0) : SqlNames.lower(written);
+      oids.add(node, Known.of(List.of(RoleViews.oidOf(name))));
+      key = Words.string(name);
+    } else if (known != null) {
+      oids.add(node, known);
+    }
+    String found = "quote_ident(" + RoleViews.find(key) + ")";
+    return node.form() == Form.CALL ? found : "coalesce(" + found + ", " + failure("?1") + ")";
   }
 
-  private SqlState missingState() {
+  /** Returns the SQL that fails unless a value is NULL. */
+  private String failure(String value) {
+    String error =
+        new InvalidValueException(type.missing.code(), "there is no such " + typeName()).encoded();
+    return "CASE WHEN CAST(%s AS TEXT) IS NOT NULL THEN CAST(lockstep_error(%s) AS TEXT) END"
+        .formatted(value, Words.string(error));
+  }
+
+  private String typeName() {
+    return SqlNames.lower(type.name());
+  }
+
+  private static Map<String, Oid> byKey(Type type, DescribedSchema schema) throws SQLException {
+    ObjectKeys names = new ObjectKeys(schema);
     return switch (type) {
-      case "regclass" -> SqlState.UNDEFINED_TABLE;
-      case "regtype" -> SqlState.UNDEFINED_OBJECT;
-      default -> SqlState.INVALID_SCHEMA_NAME;
+      case REGCLASS -> names.ofRelations();
+      case REGTYPE -> names.ofTypes();
+      case REGNAMESPACE -> names.ofSchemas();
+      case REGPROC, REGPROCEDURE -> names.ofRoutines(type == Type.REGPROCEDURE);
+      case OID, REGROLE -> Map.of();
     };
   }
 }

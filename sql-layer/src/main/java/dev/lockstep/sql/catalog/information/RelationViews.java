@@ -2,6 +2,7 @@ package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The views about tables, views, columns and sequences. */
@@ -9,14 +10,18 @@ final class RelationViews {
   private RelationViews() {}
 
   static View<?> schemata(DescribedSchema described) {
-    return new View<>(Stream.concat(Stream.of(InformationSchema.NAME), described.names()).toList())
-        .text("catalog_name", schema -> View.CATALOG)
-        .text("schema_name", schema -> schema)
-        .text("schema_owner", schema -> null);
+    List<Oid> all = described.naming().namespaces();
+    return new View<>(
+            Stream.concat(
+                    Stream.of(Naming.INFORMATION_SCHEMA), all.subList(1, all.size() - 1).stream())
+                .toList())
+        .database("catalog_name", schema -> schema)
+        .text("schema_name", Naming::nameOf)
+        .always(Oid.OWNER.name(), "schema_owner");
   }
 
   static View<?> tables(DescribedSchema schema) {
-    return new View<>(schema.tables())
+    return new View<>(schema.tables().stream().filter(table -> !table.isMaterialized()).toList())
         .name("table", DescribedTable::name)
         .text("table_type", table -> table.isView() ? "VIEW" : "BASE TABLE")
         .flag("is_insertable_into", table -> !table.isView())
@@ -26,19 +31,23 @@ final class RelationViews {
   static View<?> views(DescribedSchema schema) {
     return new View<>(schema.views())
         .name("table", DescribedTable::name)
-        .text("view_definition", DescribedTable::query)
+        .sql("view_definition", DescribedTable::query)
         .text("check_option", view -> "NONE")
         .flag("is_updatable", view -> false)
         .flag("is_insertable_into", view -> false);
   }
 
-  static View<?> columns(DescribedSchema schema) throws SQLException {
-    return new View<>(schema.columns())
+  /** Lists the columns of tables and ordinary views, or else those of materialized views. */
+  static View<?> columns(DescribedSchema schema, boolean materialized) throws SQLException {
+    return new View<>(
+            schema.columns().stream()
+                .filter(column -> column.table().isMaterialized() == materialized)
+                .toList())
         .name("table", column -> column.table().name())
         .text("column_name", DescribedColumn::name)
         .number("ordinal_position", DescribedColumn::position)
-        .text("column_default", DescribedColumn::defaultText)
-        .flag("is_nullable", DescribedColumn::isNullable)
+        .sql("column_default", DescribedColumn::defaultText)
+        .flag("is_nullable", column -> column.isNullable() && !hasRequiredDomain(column, schema))
         .text("data_type", column -> column.type().name())
         .number("character_maximum_length", column -> column.type().length())
         .number("numeric_precision", column -> column.type().precision())
@@ -48,14 +57,16 @@ final class RelationViews {
         .nulls("TEXT", "interval_type")
         .text("collation_name", DescribedColumn::collation)
         .name("domain", DescribedColumn::domain)
-        .text("udt_catalog", column -> View.CATALOG)
-        .text("udt_schema", column -> column.type().schema())
-        .text("udt_name", column -> column.type().internalName())
+        .name("udt", column -> schema.types().udtName(column.type()))
         .flag("is_identity", column -> column.identity() != null)
         .text("identity_generation", DescribedColumn::identity)
         .text("is_generated", column -> column.generation() == null ? "NEVER" : "ALWAYS")
-        .text("generation_expression", DescribedColumn::generation)
-        .flag("is_updatable", column -> !column.table().isView());
+        .sql("generation_expression", DescribedColumn::generation)
+        .flag("is_updatable", column -> column.table().kind().equals("r"));
+  }
+
+  private static boolean hasRequiredDomain(DescribedColumn column, DescribedSchema schema) {
+    return column.domain() != null && schema.catalog().types().domain(column.domain()).notNull();
   }
 
   static View<?> sequences(DescribedSchema schema) throws SQLException {
@@ -69,7 +80,7 @@ final class RelationViews {
         .computed("minimum_value", "TEXT", SequenceViews::minimum)
         .computed("maximum_value", "TEXT", SequenceViews::maximum)
         .computed("increment", "TEXT", SequenceViews::increment)
-        .flag("cycle_option", sequence -> false);
+        .flag("cycle_option", sequence -> sequence.limits().cycles());
   }
 
   /** Lists the columns from which generated columns are computed. */

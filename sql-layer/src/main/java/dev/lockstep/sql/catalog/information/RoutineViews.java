@@ -1,104 +1,111 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.catalog.Routines;
-import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.catalog.UserTypes;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineType;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/** The views about routines, their parameters, and function triggers. */
+/** The views about routines and their parameters. */
 final class RoutineViews {
   private record Parameter(Routine routine, int position, Routine.Parameter declared) {}
-
-  private record Firing(FunctionTrigger trigger, Definition.Event event, int order) {}
 
   /** As in PostgreSQL, the types in a signature have no sizes. */
   private static final String[] SIZES = {
     "character_maximum_length", "numeric_precision", "numeric_scale", "datetime_precision"
   };
 
-  private final Routines routines;
-  private final Map<RoutineType, DescribedType> types = new HashMap<>();
-  private final UserTypes userTypes;
-  private final boolean namesEndWithOid;
+  private static final Oid SQL = new Oid(14, "sql");
+  private static final Oid PLPGSQL = new Oid(13_563, "plpgsql");
 
-  RoutineViews(Catalog catalog) throws SQLException {
-    routines = catalog.routines();
-    userTypes = catalog.types();
-    namesEndWithOid = catalog.dialect().isPostgresql();
-    for (Routine routine : routines.all()) {
-      types.put(routine.returns(), DescribedType.ofRoutine(declared(routine.returns()), catalog));
-      for (Routine.Parameter each : routine.parameters()) {
-        types.put(each.type(), DescribedType.ofRoutine(declared(each.type()), catalog));
-      }
-    }
+  /** PostgreSQL's defaults for the hints COST and ROWS, which Lockstep does not keep. */
+  private static final int COST = 100;
+
+  private static final int ROWS = 1_000;
+
+  private final DescribedSchema schema;
+  private final Routines routines;
+  private final DescribedRoutines described;
+
+  RoutineViews(DescribedSchema schema) throws SQLException {
+    this.schema = schema;
+    this.routines = schema.catalog().routines();
+    this.described = schema.routines();
   }
 
-  /** Returns a type as written, or the base type of a domain. */
-  private String declared(RoutineType type) {
-    Domain domain = type.text().endsWith("]") ? null : userTypes.domain(type.name());
-    return domain == null ? type.text() : domain.baseType();
+  static View<?> languages() {
+    return new View<>(List.of(SQL, PLPGSQL))
+        .oid("oid", language -> language)
+        .text("lanname", Oid::name)
+        .always(Oid.OWNER, "lanowner")
+        .bool("lanispl", PLPGSQL::equals)
+        .always(true, "lanpltrusted")
+        .noOids("lanplcallfoid", "laninline", "lanvalidator")
+        .nulls("TEXT[]", "lanacl");
   }
 
   /** PostgreSQL's tools join {@code pg_proc} by this name, which has the OID at its end. */
-  private String specificName(Routine routine) {
-    return namesEndWithOid ? routine.name() + "_" + oid(routine) : routines.specificName(routine);
-  }
-
-  String oid(Routine routine) {
-    return routine == null ? Oids.NONE : Sequence.spelled(routines.specificName(routine));
-  }
-
-  /** Returns the parameters as {@code pg_get_function_arguments} spells them. */
-  String arguments(Routine routine) {
-    return routine.parameters().stream()
-        .filter(each -> each.mode() != Routine.Mode.TABLE)
-        .map(
-            each ->
-                (each.mode() == Routine.Mode.IN && routine.kind() == Routine.Kind.FUNCTION
-                        ? ""
-                        : each.mode() + " ")
-                    + (each.name() == null ? "" : Sequence.spelled(each.name()) + " ")
-                    + types.get(each.type()).oid()
-                    + (each.defaultValue() == null ? "" : " DEFAULT " + each.defaultValue()))
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Returns the name and the types of the inputs, as a {@code regprocedure} shows them. */
-  String signature(Routine routine) {
-    return routine.inputs().stream()
-        .map(each -> types.get(each.type()).oid())
-        .collect(Collectors.joining(",", Sequence.spelled(routine.name()) + "(", ")"));
+  String specificName(Routine routine) {
+    return schema.catalog().dialect().isPostgresql()
+        ? routine.name() + "_" + described.oidOf(routine).shown(schema.showsNumbers())
+        : routines.specificName(routine);
   }
 
   View<?> pgProc() {
     return new View<>(routines.all())
-        .oid("oid", this::oid)
-        .text("proname", Routine::name)
-        .oid("pronamespace", routine -> View.SCHEMA)
+        .oid("oid", described::oidOf)
+        .localName("proname", Routine::name)
+        .oid("pronamespace", routine -> schema.naming().namespaceOf(routine.name()))
         .text("prokind", routine -> routine.kind() == Routine.Kind.PROCEDURE ? "p" : "f")
         .bool("prosecdef", Routine::isSecurityDefiner)
         .bool("proretset", Routine::returnsSet)
         .number("pronargs", routine -> routine.inputs().size())
-        .number(
-            "pronargdefaults",
-            routine ->
-                (int) routine.inputs().stream().filter(each -> each.defaultValue() != null).count())
-        .oid("prorettype", routine -> types.get(routine.returns()).oid())
+        .number("pronargdefaults", routine -> defaults(routine).size())
+        .oid("prorettype", routine -> described.oidOf(routine.returns()))
         .array("proargmodes", "TEXT", RoutineViews::modes)
-        .text("prosrc", Routine::source);
+        .sql("prosrc", Routine::source)
+        .always(Oid.OWNER, "proowner")
+        .oid("prolang", routine -> routine.language() == Routine.Language.SQL ? SQL : PLPGSQL)
+        .always(COST, "procost")
+        .number("prorows", routine -> routine.returnsSet() ? ROWS : 0)
+        .noOids("provariadic")
+        .always(false, "proleakproof")
+        .bool("proisstrict", Routine::isStrict)
+        .text("provolatile", routine -> letterOf(routine.volatility()))
+        .always("u", "proparallel")
+        .text("proargtypes", described::inputNumbers)
+        .array(
+            "proallargtypes",
+            "BIGINT",
+            routine -> modes(routine) == null ? null : described.numbersOf(routine.parameters()))
+        .array("proargnames", "TEXT", RoutineViews::names)
+        .sql(
+            "proargdefaults",
+            routine -> defaults(routine).isEmpty() ? null : String.join(", ", defaults(routine)))
+        .nulls("TEXT", "probin", "prosqlbody")
+        .nulls("TEXT[]", "proconfig", "proacl");
+  }
+
+  private static String letterOf(Enum<?> constant) {
+    return SqlNames.lower(constant.name().substring(0, 1));
+  }
+
+  private static List<String> defaults(Routine routine) {
+    return routine.inputs().stream()
+        .map(Routine.Parameter::defaultValue)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Returns the names of the parameters, or null if none has one. */
+  private static List<String> names(Routine routine) {
+    List<String> names =
+        routine.parameters().stream().map(each -> Objects.toString(each.name(), "")).toList();
+    return names.stream().allMatch(String::isEmpty) ? null : names;
   }
 
   /** Returns PostgreSQL's letters for the modes of the parameters, or null if all are inputs. */
@@ -106,25 +113,8 @@ final class RoutineViews {
     return routine.outputs().isEmpty()
         ? null
         : routine.parameters().stream()
-            .map(
-                each ->
-                    each.mode() == Routine.Mode.INOUT
-                        ? "b"
-                        : SqlNames.lower(each.mode().name().substring(0, 1)))
+            .map(each -> each.mode() == Routine.Mode.INOUT ? "b" : letterOf(each.mode()))
             .toList();
-  }
-
-  View<?> pgTrigger(DescribedSchema schema) {
-    return new View<>(routines.triggers())
-        .oid(
-            "oid",
-            trigger ->
-                Oids.of(schema.table(trigger.table())) + "." + Sequence.spelled(trigger.name()))
-        .oid("tgrelid", trigger -> Oids.of(schema.table(trigger.table())))
-        .text("tgname", FunctionTrigger::name)
-        .oid("tgfoid", trigger -> oid(routines.withoutInputs(trigger.function())))
-        .text("tgenabled", trigger -> trigger.isEnabled() ? "O" : "D")
-        .bool("tgisinternal", trigger -> false);
   }
 
   View<?> routines() {
@@ -135,13 +125,11 @@ final class RoutineViews {
         .text("data_type", ofResult(DescribedType::name))
         .nulls("INTEGER", SIZES)
         .name("udt", routine -> null)
-        .text("type_udt_catalog", ofResult(type -> View.CATALOG))
-        .text("type_udt_schema", ofResult(DescribedType::schema))
-        .text("type_udt_name", ofResult(DescribedType::internalName))
+        .name("type_udt", ofResult(schema.types()::udtName))
         .text(
             "routine_body",
             routine -> routine.language() == Routine.Language.SQL ? "SQL" : "EXTERNAL")
-        .text("routine_definition", Routine::source)
+        .sql("routine_definition", Routine::source)
         .text("external_language", routine -> routine.language().name())
         .flag("is_deterministic", routine -> routine.volatility() == Routine.Volatility.IMMUTABLE)
         .text(
@@ -153,15 +141,18 @@ final class RoutineViews {
             "declared_data_type",
             routine ->
                 routine.outputs().isEmpty() && routine.returns().kind() == RoutineType.Kind.NAMED
-                    ? declared(routine.returns())
+                    ? described.declared(routine.returns())
                     : null)
         .flag("returns_set", Routine::returnsSet)
-        .text("remarks", routine -> routines.objectOf(routine).comment());
+        .text("remarks", routine -> routines.objectOf(routine).comment())
+        .always("MODIFIES", "sql_data_access");
   }
 
   private Function<Routine, String> ofResult(Function<DescribedType, String> part) {
     return routine ->
-        routine.kind() == Routine.Kind.FUNCTION ? part.apply(types.get(routine.returns())) : null;
+        routine.kind() == Routine.Kind.FUNCTION
+            ? part.apply(described.baseOf(routine.returns()))
+            : null;
   }
 
   View<?> parameters() {
@@ -178,34 +169,10 @@ final class RoutineViews {
             "parameter_mode",
             each -> each.declared().isInput() ? each.declared().mode().name() : "OUT")
         .text("parameter_name", each -> each.declared().name())
-        .text("data_type", each -> types.get(each.declared().type()).name())
+        .text("data_type", each -> described.baseOf(each.declared().type()).name())
         .nulls("INTEGER", SIZES)
-        .text("udt_catalog", each -> View.CATALOG)
-        .text("udt_schema", each -> types.get(each.declared().type()).schema())
-        .text("udt_name", each -> types.get(each.declared().type()).internalName())
-        .text("parameter_default", each -> each.declared().defaultValue())
-        .text("declared_data_type", each -> declared(each.declared().type()));
-  }
-
-  View<?> triggers() {
-    List<Firing> all = new ArrayList<>();
-    Map<List<Object>, Integer> counts = new HashMap<>();
-    for (FunctionTrigger trigger : routines.triggers()) {
-      for (Definition.Event event : trigger.events()) {
-        List<Object> moment = List.of(trigger.table(), trigger.isBefore(), event);
-        all.add(new Firing(trigger, event, counts.merge(moment, 1, Integer::sum)));
-      }
-    }
-    return new View<>(all)
-        .name("trigger", each -> each.trigger().name())
-        .text("event_manipulation", each -> each.event().name())
-        .text("event_object_catalog", each -> View.CATALOG)
-        .text("event_object_schema", each -> View.SCHEMA)
-        .text("event_object_table", each -> each.trigger().table())
-        .number("action_order", Firing::order)
-        .text("action_condition", each -> each.trigger().when())
-        .text("action_statement", each -> each.trigger().action())
-        .text("action_orientation", each -> "ROW")
-        .text("action_timing", each -> each.trigger().isBefore() ? "BEFORE" : "AFTER");
+        .name("udt", each -> schema.types().udtName(described.baseOf(each.declared().type())))
+        .sql("parameter_default", each -> each.declared().defaultValue())
+        .text("declared_data_type", each -> described.declared(each.declared().type()));
   }
 }

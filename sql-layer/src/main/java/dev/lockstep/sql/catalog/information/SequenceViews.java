@@ -18,28 +18,29 @@ final class SequenceViews {
 
   static View<?> parameters(DescribedSchema schema) throws SQLException {
     return new View<>(List.copyOf(schema.catalog().sequences().all()))
-        .oid("seqrelid", Oids::of)
-        .oid("seqtypid", sequence -> "bigint")
+        .oid("seqrelid", schema::oidOf)
+        .always(TypeList.Type.of(BuiltInType.named("int8")).oid(), "seqtypid")
         .computed("seqstart", "BIGINT", SequenceViews::start)
         .computed("seqincrement", "BIGINT", SequenceViews::increment)
         .computed("seqmax", "BIGINT", SequenceViews::maximum)
         .computed("seqmin", "BIGINT", SequenceViews::minimum)
         .computed("seqcache", "BIGINT", sequence -> "1")
-        .bool("seqcycle", sequence -> false);
+        .bool("seqcycle", sequence -> sequence.limits().cycles());
   }
 
   static View<?> sequences(DescribedSchema schema) throws SQLException {
     return new View<>(List.copyOf(schema.catalog().sequences().all()))
-        .text("schemaname", sequence -> View.SCHEMA)
-        .text("sequencename", sequence -> SqlNames.lower(sequence.name()))
+        .schemaOf("schemaname", Sequence::name)
+        .localName("sequencename", sequence -> SqlNames.lower(sequence.name()))
         .text("data_type", sequence -> "bigint")
         .computed("start_value", "BIGINT", SequenceViews::start)
         .computed("min_value", "BIGINT", SequenceViews::minimum)
         .computed("max_value", "BIGINT", SequenceViews::maximum)
         .computed("increment_by", "BIGINT", SequenceViews::increment)
-        .bool("cycle", sequence -> false)
+        .bool("cycle", sequence -> sequence.limits().cycles())
         .computed("cache_size", "BIGINT", sequence -> "1")
-        .computed("last_value", "BIGINT", SequenceViews::lastValue);
+        .computed("last_value", "BIGINT", SequenceViews::lastValue)
+        .always(Oid.OWNER.name(), "sequenceowner");
   }
 
   private static String start(Sequence sequence) {
@@ -47,11 +48,17 @@ final class SequenceViews {
   }
 
   static String minimum(Sequence sequence) {
+    if (sequence.hasOwnLimits()) {
+      return "'" + sequence.limits().min() + "'";
+    }
     return "iif(%s > 0, '%s', '%s')"
         .formatted(increment(sequence), Math.min(1, sequence.start()), Long.MIN_VALUE);
   }
 
   static String maximum(Sequence sequence) {
+    if (sequence.hasOwnLimits()) {
+      return "'" + sequence.limits().max() + "'";
+    }
     return "iif(%s > 0, '%s', '%s')"
         .formatted(increment(sequence), Long.MAX_VALUE, Math.max(-1, sequence.start()));
   }

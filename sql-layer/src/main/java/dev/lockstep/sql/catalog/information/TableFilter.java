@@ -1,73 +1,153 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.catalog.ObjectId;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Pushes a query's conditions on a table's name down into a view of the catalog, so that only those
- * tables are described. The query keeps its conditions, so a filter may let too many names pass.
+ * Limits a view of the catalog to the tables that a query's conditions on a name or an OID allow,
+ * so that only those are described. The query keeps its conditions, so a filter may let too many
+ * tables pass.
+ *
+ * @param byName tests a table's name without its schema
+ * @param byId tests the identity of a table
  */
-final class TableFilter {
-  static final Predicate<String> ALL = name -> true;
+record TableFilter(Predicate<String> byName, Predicate<ObjectId> byId) {
+  static final TableFilter ALL = new TableFilter(name -> true, id -> true);
 
-  private final QueryTree.Join view;
-  private final String column;
+  /**
+   * The columns of a view that tell to which table a row belongs. One may be null.
+   *
+   * @param oid holds the OID of the table, or of one of its parts
+   */
+  record Columns(String name, String oid) {}
 
-  /** Whether the column's name alone can only mean that of the view. */
-  private final boolean isUnambiguous;
+  /** Computes constant OIDs. */
+  interface Constants {
+    /** Returns null for any other expression. */
+    Long numberOf(Expression node) throws StatementException, SQLException;
+  }
 
-  private TableFilter(QueryTree.Select select, QueryTree.Join view, String column) {
-    this.view = view;
-    this.column = column;
-    this.isUnambiguous =
-        select.from().stream().noneMatch(join -> join.natural() || !join.using().isEmpty());
+  /** Lets those tables pass that are some objects, or that own them. */
+  static TableFilter ofOids(Stream<Long> numbers, Schema model) {
+    Set<ObjectId> tables =
+        numbers
+            .filter(number -> number <= Integer.MAX_VALUE)
+            .map(number -> model.byOid((int) Oid.objectOf(number)))
+            .filter(Objects::nonNull)
+            .map(object -> object.owner() == null ? object.id() : object.owner())
+            .collect(Collectors.toSet());
+    return new TableFilter(ALL.byName, tables::contains);
   }
 
   /**
-   * Returns a test that every table passes whose rows the query can use. That also holds on the
+   * Returns a filter that every table passes whose rows the query can use. That also holds on the
    * nullable side of an outer join, because all these conditions reject NULL.
    *
    * @param view an entry of the query's FROM clause
-   * @param column the view's column with the name of a table
    */
-  static Predicate<String> of(QueryTree.Select select, QueryTree.Join view, String column) {
+  static TableFilter of(
+      QueryTree.Select select,
+      QueryTree.Join view,
+      Columns columns,
+      Constants constants,
+      Schema model)
+      throws StatementException, SQLException {
     return select.where() == null || !view.columns().isEmpty()
         ? ALL
-        : new TableFilter(select, view, column).of(select.where());
+        : new Pushdown(select, view, columns, constants, model).of(select.where());
   }
 
-  private Predicate<String> of(Expression condition) {
-    List<Expression> operands = condition.operands();
-    if (condition.form() == Form.CONDITION || condition.form() == Form.GROUP) {
-      return of(operands.get(0));
-    } else if (condition.form() == Form.PREDICATE && condition.name().equals("AND")) {
-      List<Predicate<String>> tests = operands.stream().map(this::of).toList();
-      return name -> tests.stream().allMatch(test -> test.test(name));
-    } else if (!comparesNameWithStrings(operands)) {
-      return ALL;
+  boolean accepts(SchemaObject table) {
+    return byId.test(table.id()) && acceptsName(QualifiedName.localPart(table.name()));
+  }
+
+  boolean acceptsName(String name) {
+    return byName.test(name);
+  }
+
+  private TableFilter and(TableFilter other) {
+    if (equals(ALL) || other.equals(ALL)) {
+      return equals(ALL) ? other : this;
     }
-    List<String> strings = operands.stream().skip(1).map(Expression::name).toList();
-    if (condition.form() == Form.COMPARISON && condition.name().matches("=|IN")) {
-      return name -> strings.stream().anyMatch(string -> SqlNames.same(name, string));
+    return new TableFilter(byName.and(other.byName), byId.and(other.byId));
+  }
+
+  private record Pushdown(
+      QueryTree.Select select,
+      QueryTree.Join view,
+      Columns columns,
+      Constants constants,
+      Schema model) {
+    TableFilter of(Expression condition) throws StatementException, SQLException {
+      List<Expression> operands = condition.operands();
+      if (condition.form() == Form.CONDITION || condition.form() == Form.GROUP) {
+        return of(operands.get(0));
+      } else if (condition.form() == Form.PREDICATE && condition.name().equals("AND")) {
+        TableFilter all = ALL;
+        for (Expression operand : operands) {
+          all = all.and(of(operand));
+        }
+        return all;
+      } else if (operands.size() < 2) {
+        return ALL;
+      }
+      List<Expression> others = operands.subList(1, operands.size());
+      if (isColumn(operands.get(0), columns.oid()) && isEquality(condition)) {
+        return ofOids(others);
+      }
+      return isColumn(operands.get(0), columns.name())
+              && others.stream().allMatch(operand -> operand.form() == Form.STRING)
+          ? ofNames(condition, others.stream().map(Expression::name).toList())
+          : ALL;
+    }
+
+    private boolean isColumn(Expression node, String column) {
+      if (node.form() != Form.COLUMN || column == null || !SqlNames.same(node.name(), column)) {
+        return false;
+      }
+      return node.qualifier() == null
+          ? select.from().stream().noneMatch(join -> join.natural() || !join.using().isEmpty())
+          : SqlNames.same(view.name(), node.qualifier());
+    }
+
+    private TableFilter ofOids(List<Expression> values) throws StatementException, SQLException {
+      List<Long> numbers = new ArrayList<>();
+      for (Expression value : values) {
+        numbers.add(constants.numberOf(value));
+      }
+      return numbers.contains(null) ? ALL : TableFilter.ofOids(numbers.stream(), model);
+    }
+  }
+
+  private static boolean isEquality(Expression condition) {
+    return condition.form() == Form.COMPARISON && condition.name().matches("=|IN");
+  }
+
+  private static TableFilter ofNames(Expression condition, List<String> strings) {
+    if (isEquality(condition)) {
+      return new TableFilter(
+          name -> strings.stream().anyMatch(string -> SqlNames.same(name, string)), ALL.byId);
     } else if (condition.form() == Form.LIKE && condition.name().equals("LIKE")) {
       String special = "%_\\" + (strings.size() > 1 ? strings.get(1) : "");
-      return name -> mayMatch(SqlNames.lower(name), strings.get(0), special);
+      return new TableFilter(
+          name -> mayMatch(SqlNames.lower(name), strings.get(0), special), ALL.byId);
     }
     return ALL;
-  }
-
-  private boolean comparesNameWithStrings(List<Expression> operands) {
-    if (operands.size() < 2 || operands.get(0).form() != Form.COLUMN) {
-      return false;
-    }
-    Expression name = operands.get(0);
-    return SqlNames.same(column, name.name())
-        && (name.qualifier() == null ? isUnambiguous : SqlNames.same(view.name(), name.qualifier()))
-        && operands.stream().skip(1).allMatch(operand -> operand.form() == Form.STRING);
   }
 
   /** Takes each special character for {@code %}, and the pattern to end with one. */

@@ -1,122 +1,121 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Domain;
-import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.catalog.UserTypes;
+import dev.lockstep.sql.catalog.information.TypeList.Type;
 import dev.lockstep.sql.runtime.value.EnumType;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The views about types. */
 final class TypeViews {
-  /**
-   * A row of {@code pg_type}.
-   *
-   * @param kind PostgreSQL's letter, like the category
-   * @param element the OID of an array's elements
-   */
-  record Type(
-      String oid, String name, String schema, String kind, String category, String element) {
-    static Type builtIn(DescribedType type) {
-      return new Type(
-          type.oid(), type.internalName(), CatalogViews.NAME, "b", type.category(), Oids.NONE);
-    }
-
-    static Type ofUser(String name, String kind, String category) {
-      return new Type(Sequence.spelled(name), name, View.SCHEMA, kind, category, Oids.NONE);
-    }
-
-    /** Returns the size of a value in PostgreSQL, or -1 if the size varies. */
-    int bytes() {
-      if (!schema.equals(CatalogViews.NAME)) {
-        return kind.equals("e") ? 4 : -1;
-      }
-      return switch (name) {
-        case "bool" -> 1;
-        case "int2" -> 2;
-        case "int4", "float4", "date" -> 4;
-        case "macaddr" -> 6;
-        case "int8", "float8", "time", "timestamp", "timestamptz" -> 8;
-        case "interval", "uuid" -> 16;
-        default -> -1;
-      };
-    }
-
-    Type array() {
-      return new Type(oid + "[]", "_" + name, schema, "b", "A", oid);
-    }
-  }
-
-  private record Label(EnumType type, String text) {}
+  private record Label(Oid type, int position, String text) {}
 
   private TypeViews() {}
 
-  /** Returns the built-in types by their internal names, and then those of the user. */
-  static List<Type> scalars(DescribedSchema schema) {
-    List<Type> all = new ArrayList<>();
-    DescribedType.BUILT_IN.forEach(name -> all.add(Type.builtIn(DescribedType.of(name))));
-    UserTypes types = schema.catalog().types();
-    types.enums().forEach(type -> all.add(Type.ofUser(type.name(), "e", "E")));
-    types
-        .domains()
-        .forEach(type -> all.add(Type.ofUser(type.name(), "d", baseOf(type).category())));
-    schema.tables().forEach(table -> all.add(Type.ofUser(table.name(), "c", "C")));
-    return all;
-  }
-
-  private static DescribedType baseOf(Domain domain) {
-    return DescribedType.of(domain.baseType());
-  }
-
   static View<?> types(DescribedSchema schema) throws SQLException {
-    Map<String, Type> all = new LinkedHashMap<>();
-    scalars(schema).forEach(type -> all.putIfAbsent(type.oid(), type));
-    scalars(schema).forEach(type -> all.putIfAbsent(type.array().oid(), type.array()));
-    // A column may have a rarer type. Without a row for it, a join would lose the column.
-    schema.columns().forEach(each -> all.putIfAbsent(each.type().oid(), Type.builtIn(each.type())));
+    TypeList types = schema.types();
     Function<Type, Optional<Domain>> domain =
         type ->
             Optional.ofNullable(
                 type.kind().equals("d") ? schema.catalog().types().domain(type.name()) : null);
-    return new View<>(List.copyOf(all.values()))
+    return new View<>(types.all())
         .oid("oid", Type::oid)
-        .text("typname", Type::name)
-        .oid("typnamespace", Type::schema)
-        .number(
-            "typlen",
-            type -> domain.apply(type).map(each -> Type.builtIn(baseOf(each))).orElse(type).bytes())
+        .text("typname", Type::localName)
+        .oid("typnamespace", Type::namespace)
+        .number("typlen", Type::bytes)
         .text("typtype", Type::kind)
         .text("typcategory", Type::category)
-        .oid("typrelid", type -> type.kind().equals("c") ? type.oid() : Oids.NONE)
-        .oid("typelem", Type::element)
-        .oid(
-            "typarray",
-            type -> all.containsKey(type.array().oid()) ? type.array().oid() : Oids.NONE)
+        .oid("typrelid", type -> type.kind().equals("c") ? schema.oidOf(type.name()) : Oid.NONE)
+        .oid("typelem", type -> type.element() == null ? Oid.NONE : type.element().oid())
+        .oid("typarray", Type::arrayOid)
         .bool("typnotnull", type -> domain.apply(type).map(Domain::notNull).orElse(false))
         .oid(
             "typbasetype",
-            type -> domain.apply(type).map(each -> baseOf(each).oid()).orElse(Oids.NONE))
+            type -> domain.apply(type).map(each -> types.baseOf(each).oid()).orElse(Oid.NONE))
         .number(
             "typtypmod", type -> domain.apply(type).map(each -> baseOf(each).modifier()).orElse(-1))
-        .text("typdefault", type -> domain.apply(type).map(Domain::defaultValue).orElse(null));
+        .sql("typdefault", type -> domain.apply(type).map(Domain::defaultValue).orElse(null))
+        .always(Oid.OWNER, "typowner")
+        .bool("typbyval", type -> List.of(1, 2, 4, 8).contains(type.bytes()))
+        .bool("typispreferred", TypeViews::isPreferred)
+        .always(true, "typisdefined")
+        .always(",", "typdelim")
+        .text("typinput", type -> conversion(type, "in"))
+        .text("typoutput", type -> conversion(type, "out"))
+        .always(OidForms.NO_NAME, "typreceive", "typsend", "typmodin", "typmodout", "typanalyze")
+        .text("typalign", TypeViews::alignment)
+        .text("typstorage", TypeViews::storage)
+        .number("typndims", type -> type.kind().equals("d") && type.category().equals("A") ? 1 : 0)
+        .oid("typcollation", CollationViews::of)
+        .nulls("TEXT[]", "typacl");
+  }
+
+  private static boolean isPreferred(Type type) {
+    BuiltInType builtIn = BuiltInType.named(type.localName());
+    return type.isBuiltIn() && builtIn != null && builtIn.isPreferred();
+  }
+
+  /**
+   * Lockstep has no such functions, but tools tell the kinds of type by PostgreSQL's names. Unless
+   * it finds {@code float8out}, DBeaver takes the type for an integer, and saves 0.5 as 0.
+   */
+  private static String conversion(Type type, String direction) {
+    if (type.element() != null) {
+      return "array_" + direction;
+    }
+    return switch (type.kind()) {
+      case "e" -> "enum_" + direction;
+      case "c" -> "record_" + direction;
+      case "r" -> "range_" + direction;
+      case "d" -> "domain_" + direction;
+      default -> {
+        boolean isOld =
+            List.of("B", "N", "S").contains(type.category()) || type.name().equals("bytea");
+        yield type.localName() + (isOld && !type.name().equals("numeric") ? "" : "_") + direction;
+      }
+    };
+  }
+
+  private static String alignment(Type type) {
+    return switch (type.bytes()) {
+      case Byte.BYTES -> "c";
+      case Short.BYTES -> "s";
+      case Long.BYTES -> "d";
+      default -> "i";
+    };
+  }
+
+  /** Returns PostgreSQL's letter for a value of fixed size, or for one that may be long. */
+  static String storage(Type type) {
+    return type.bytes() < 0 ? "x" : "p";
   }
 
   static View<?> labels(DescribedSchema schema) {
-    return new View<>(
-            schema.catalog().types().enums().stream()
-                .flatMap(type -> type.labels().stream().map(text -> new Label(type, text)))
-                .toList())
-        .oid("enumtypid", label -> Sequence.spelled(label.type().name()))
-        .number("enumsortorder", label -> label.type().labels().indexOf(label.text()) + 1)
-        .text("enumlabel", Label::text);
+    List<Label> all = new ArrayList<>();
+    for (EnumType type : schema.catalog().types().enums()) {
+      Oid oid = schema.types().ofUser(type.name()).oid();
+      for (int i = 0; i < type.labels().size(); i++) {
+        all.add(new Label(oid, i + 1, type.labels().get(i)));
+      }
+    }
+    return new View<>(all)
+        .oid("enumtypid", Label::type)
+        .number("enumsortorder", Label::position)
+        .text("enumlabel", Label::text)
+        .oid(
+            "oid",
+            each -> each.type().part(Oid.POSITIONS + each.position(), "." + each.position()));
+  }
+
+  private static DescribedType baseOf(Domain domain) {
+    return DescribedType.baseOf(domain);
   }
 
   static View<?> domains(DescribedSchema schema) {
+    Function<Domain, String> base = domain -> schema.types().udtName(baseOf(domain));
     return new View<>(schema.catalog().types().domains())
         .name("domain", Domain::name)
         .text("data_type", domain -> baseOf(domain).name())
@@ -124,8 +123,8 @@ final class TypeViews {
         .number("numeric_precision", domain -> baseOf(domain).precision())
         .number("numeric_scale", domain -> baseOf(domain).scale())
         .number("datetime_precision", domain -> baseOf(domain).secondDigits())
-        .text("domain_default", Domain::defaultValue)
-        .text("udt_schema", domain -> baseOf(domain).schema())
-        .text("udt_name", domain -> baseOf(domain).internalName());
+        .sql("domain_default", Domain::defaultValue)
+        .schemaOf("udt_schema", base)
+        .localName("udt_name", base);
   }
 }

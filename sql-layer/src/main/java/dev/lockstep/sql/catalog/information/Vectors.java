@@ -10,27 +10,40 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The columns {@code indkey} and {@code indoption} of {@code pg_index}. In PostgreSQL they are
- * arrays that begin at 0, which Lockstep's arrays cannot. So they are texts such as {@code 1 2},
- * and become arrays only in the forms that this class knows. Any other use as an array fails.
+ * The columns such as {@code indkey} of {@code pg_index}. In PostgreSQL they are arrays that begin
+ * at 0, which Lockstep's arrays cannot. So they are texts such as {@code 1 2}, and become arrays
+ * only in the forms that this class knows. Any other use as an array fails.
  */
 final class Vectors {
-  private static final Set<String> COLUMNS = Set.of("indkey", "indoption");
+  private static final Set<String> OF_POSITIONS = Set.of("indkey", "indoption", "tgattr");
+
+  /** These hold numbers for every client, since a name may have blanks. */
+  private static final Set<String> OF_OIDS = Set.of("proargtypes", "indclass", "indcollation");
+
   private static final Set<String> WITHOUT_SUBSCRIPTS =
       Set.of("unnest", "_pg_expandarray", "array_length", "cardinality", "array_to_string");
-  private static final String ARRAY = "CAST(string_to_array(%s, ' ') AS SMALLINT[])";
+  private static final String ARRAY = "CAST(string_to_array(%s, ' ') AS %s[])";
 
   /** Replaces {@code generate_subscripts} for a vector. */
-  static final SetFunction SUBSCRIPTS = SetFunctions.subscripts(ARRAY.formatted("$1"), 0);
+  static final SetFunction SUBSCRIPTS = SetFunctions.subscripts(ARRAY.formatted("$1", "BIGINT"), 0);
 
   private Vectors() {}
 
-  static String of(Stream<Integer> numbers) {
+  static String of(Stream<? extends Number> numbers) {
     return numbers.map(String::valueOf).collect(Collectors.joining(" "));
   }
 
   static boolean isVector(Expression node) {
-    return node.form() == Expression.Form.COLUMN && COLUMNS.contains(SqlNames.lower(node.name()));
+    return node.form() == Expression.Form.COLUMN
+        && (OF_POSITIONS.contains(SqlNames.lower(node.name())) || holdsOids(node));
+  }
+
+  private static boolean holdsOids(Expression vector) {
+    return OF_OIDS.contains(SqlNames.lower(vector.name()));
+  }
+
+  private static String asArray(String sql, Expression vector) {
+    return ARRAY.formatted(sql, holdsOids(vector) ? "BIGINT" : "SMALLINT");
   }
 
   /** Whether a function reads an array's elements regardless of their subscripts. */
@@ -57,9 +70,9 @@ final class Vectors {
   /** Returns the definition of a vector that is read as an array, or of one of its elements. */
   static String definitionOf(Expression node) {
     if (isElement(node)) {
-      return "((" + ARRAY.formatted("?1") + ")[?2 + 1])";
+      return "((" + asArray("?1", node.operand(0)) + ")[?2 + 1])";
     }
     String table = node.qualifier() == null ? "" : Words.name(node.qualifier()) + ".";
-    return ARRAY.formatted(table + node.name());
+    return asArray(table + node.name(), node);
   }
 }

@@ -1,8 +1,10 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.runtime.value.Json;
+import dev.lockstep.sql.syntax.text.QualifiedName;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,27 +20,50 @@ import java.util.stream.Stream;
 
 /** A view with one row for each of some objects. Its methods add columns, in their order. */
 final class View<T> {
-  /** The value of all catalog columns, until {@link #subquery} puts in the database's name. */
-  static final String CATALOG = "main";
-
-  /** The value of schema columns, until {@link #inSchema} puts in a second name. */
-  static final String SCHEMA = Schema.PUBLIC;
-
+  /** What a column's values are, which decides how a client sees them. */
   private enum Kind {
     CONSTANT,
     OID,
-    /** The values are SQL expressions. */
+    /** Any value stands for the name of the database. */
+    DATABASE,
+    SCHEMA,
+    /** Parts of definitions, which may contain stored names. */
+    DEFINITION,
+    /** Expressions that the query computes. */
     COMPUTED
   }
 
   /** A column, with its type in SQL and the value for each row's number. */
-  private record Column(String name, String type, Kind kind, IntFunction<?> value) {}
+  private record Column(String name, String type, Kind kind, IntFunction<?> value) {
+    String typeFor(DescribedSchema schema) {
+      return kind == Kind.OID && schema.showsNumbers() ? "BIGINT" : type;
+    }
+  }
+
+  /**
+   * A join would read the rows of a view again for each row of the other side. So a larger view
+   * gets a LIMIT, with which SQLite stores the rows first, and can build an index on them.
+   */
+  private static final int UNINDEXED_ROWS_MAX = 50;
 
   private final List<T> objects;
   private final List<Column> columns = new ArrayList<>();
 
+  /** The rest of the query after FROM, if it finds the rows when it runs; or null. */
+  private final String source;
+
   View(List<T> objects) {
+    this(objects, null);
+  }
+
+  private View(List<T> objects, String source) {
     this.objects = objects;
+    this.source = source;
+  }
+
+  /** Returns a view whose rows come from SQL. Its computed columns can read them. */
+  static View<String> over(String source) {
+    return new View<>(List.of(source), source);
   }
 
   /** Returns a view about things that Lockstep does not have. */
@@ -55,7 +80,38 @@ final class View<T> {
     return add(name, "TEXT", Kind.CONSTANT, value);
   }
 
-  View<T> oid(String name, Function<T, String> value) {
+  /** Adds an object's name without its schema. It takes the stored name. */
+  View<T> localName(String name, Function<T, String> stored) {
+    return text(name, stored.andThen(each -> each == null ? null : QualifiedName.localPart(each)));
+  }
+
+  /** Adds the name of an object's schema. It takes the object's stored name. */
+  View<T> schemaOf(String name, Function<T, String> stored) {
+    return add(
+        name,
+        "TEXT",
+        Kind.SCHEMA,
+        stored.andThen(each -> each == null ? null : QualifiedName.ofStored(each).schema()));
+  }
+
+  /** Adds the name of the database, where a value is not null. */
+  View<T> database(String name, Function<T, ?> value) {
+    return add(name, "TEXT", Kind.DATABASE, value);
+  }
+
+  /** Adds the three parts of a stored name, such as table_catalog, table_schema and table_name. */
+  View<T> name(String prefix, Function<T, String> stored) {
+    return database(prefix + "_catalog", stored)
+        .schemaOf(prefix + "_schema", stored)
+        .localName(prefix + "_name", stored);
+  }
+
+  /** Adds a part of a definition. */
+  View<T> sql(String name, Function<T, String> value) {
+    return add(name, "TEXT", Kind.DEFINITION, value);
+  }
+
+  View<T> oid(String name, Function<T, Oid> value) {
     return add(name, "TEXT", Kind.OID, value);
   }
 
@@ -63,36 +119,21 @@ final class View<T> {
     return add(name, "INTEGER", Kind.CONSTANT, value);
   }
 
-  /** Adds an array whose elements need no quotes. */
   View<T> array(String name, String elementType, Function<T, List<?>> value) {
-    return add(
-        name,
-        elementType + "[]",
-        Kind.CONSTANT,
-        value.andThen(
-            all ->
-                all == null
-                    ? null
-                    : all.stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",", "{", "}"))));
+    return add(name, elementType + "[]", Kind.CONSTANT, value.andThen(View::arrayText));
+  }
+
+  private static String arrayText(List<?> elements) {
+    return elements == null
+        ? null
+        : elements.stream()
+            .map(each -> '"' + each.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+            .collect(Collectors.joining(",", "{", "}"));
   }
 
   /** Adds a value that is not part of the schema, and so is read when the query runs. */
   View<T> computed(String name, String type, Function<T, String> expression) {
     return add(name, type, Kind.COMPUTED, expression);
-  }
-
-  /** Adds columns that are NULL in all rows. */
-  View<T> nulls(String type, String... names) {
-    Stream.of(names).forEach(name -> add(name, type, Kind.CONSTANT, object -> null));
-    return this;
-  }
-
-  /** Adds columns of OIDs that refer to nothing. */
-  View<T> noOids(String... names) {
-    Stream.of(names).forEach(name -> oid(name, object -> Oids.NONE));
-    return this;
   }
 
   View<T> flag(String name, Predicate<T> value) {
@@ -103,22 +144,44 @@ final class View<T> {
     return add(name, "BOOLEAN", Kind.CONSTANT, value::test);
   }
 
-  /** Adds the three parts of a name, such as table_catalog, table_schema and table_name. */
-  View<T> name(String prefix, Function<T, String> name) {
-    return text(prefix + "_catalog", object -> name.apply(object) == null ? null : CATALOG)
-        .text(prefix + "_schema", object -> name.apply(object) == null ? null : SCHEMA)
-        .text(prefix + "_name", name);
+  /** Adds columns that are NULL in all rows. */
+  View<T> nulls(String type, String... names) {
+    Stream.of(names).forEach(name -> add(name, type, Kind.CONSTANT, object -> null));
+    return this;
+  }
+
+  /** Adds columns that have a Boolean, an Integer, a String or an OID in all rows. */
+  View<T> always(Object value, String... names) {
+    String type =
+        value instanceof Boolean ? "BOOLEAN" : value instanceof Integer ? "INTEGER" : "TEXT";
+    Kind kind = value instanceof Oid ? Kind.OID : Kind.CONSTANT;
+    Stream.of(names).forEach(name -> add(name, type, kind, object -> value));
+    return this;
+  }
+
+  /** Adds columns of OIDs that refer to nothing. */
+  View<T> noOids(String... names) {
+    return always(Oid.NONE, names);
   }
 
   /** Returns the types of the columns by their names, in their order. */
-  Map<String, String> types() {
+  Map<String, String> types(DescribedSchema schema) {
     Map<String, String> types = new LinkedHashMap<>();
-    columns.forEach(column -> types.put(column.name(), column.type()));
+    columns.forEach(column -> types.put(column.name(), column.typeFor(schema)));
     return types;
   }
 
-  boolean holdsOids(String name) {
-    return columns.stream().anyMatch(each -> each.kind() == Kind.OID && each.name().equals(name));
+  /** Returns the values of a column of OIDs, or null for any other name. */
+  List<Oid> oidsIn(String name) {
+    return columns.stream()
+        .filter(column -> column.kind() == Kind.OID && SqlNames.same(name, column.name()))
+        .map(column -> valuesOf(column).filter(Objects::nonNull).map(Oid.class::cast).toList())
+        .findAny()
+        .orElse(null);
+  }
+
+  private Stream<?> valuesOf(Column column) {
+    return IntStream.range(0, objects.size()).mapToObj(column.value());
   }
 
   /** Appends another view's rows. They have NULL in the columns that it lacks. */
@@ -137,21 +200,6 @@ final class View<T> {
     return both;
   }
 
-  /** Shows the user's objects under this name of their schema. */
-  View<T> inSchema(String name) {
-    columns.replaceAll(
-        column ->
-            column.name().matches(".*(_schema|namespace)|schema(name)?")
-                ? new Column(
-                    column.name(),
-                    column.type(),
-                    column.kind(),
-                    row ->
-                        SCHEMA.equals(column.value().apply(row)) ? name : column.value().apply(row))
-                : column);
-    return this;
-  }
-
   private IntFunction<?> valueOf(String name) {
     for (Column column : columns) {
       if (column.name().equals(name)) {
@@ -165,20 +213,20 @@ final class View<T> {
    * Returns the rows with the wanted columns. They travel as one JSON text, which is far cheaper to
    * translate than VALUES. A column with one value stays out of that text.
    */
-  String subquery(Predicate<String> wanted, String database) {
+  String subquery(Predicate<String> wanted, DescribedSchema schema) throws SQLException {
+    String database = schema.databaseName();
     List<String> outputs = new ArrayList<>();
     List<List<String>> varying = new ArrayList<>();
     for (Column column : columns.stream().filter(each -> wanted.test(each.name())).toList()) {
       List<String> values =
-          IntStream.range(0, objects.size())
-              .mapToObj(row -> Objects.toString(column.value().apply(row), null))
-              .map(
-                  value ->
-                      CATALOG.equals(value) && column.name().contains("catalog") ? database : value)
+          valuesOf(column)
+              .map(value -> value == null ? null : shown(value, column.kind(), schema, database))
               .toList();
       String sql;
       if (values.stream().allMatch(Objects::isNull)) {
         sql = "NULL";
+      } else if (column.kind() == Kind.COMPUTED && source != null) {
+        sql = values.get(0);
       } else if (column.kind() == Kind.COMPUTED) {
         sql =
             IntStream.range(0, values.size())
@@ -190,11 +238,23 @@ final class View<T> {
         sql = "json_extract(value, '$[" + varying.size() + "]')";
         varying.add(values);
       }
-      outputs.add("CAST(%s AS %s) AS %s".formatted(sql, column.type(), column.name()));
+      outputs.add("CAST(%s AS %s) AS %s".formatted(sql, column.typeFor(schema), column.name()));
     }
-    return "(SELECT %s FROM json_each(%s))"
+    return "(SELECT %s FROM %s%s)"
         .formatted(
-            outputs.isEmpty() ? "1" : String.join(", ", outputs), Words.string(rows(varying)));
+            outputs.isEmpty() ? "1" : String.join(", ", outputs),
+            source == null ? "json_each(" + Words.string(rows(varying)) + ")" : source,
+            objects.size() > UNINDEXED_ROWS_MAX ? " LIMIT " + objects.size() : "");
+  }
+
+  private static String shown(Object value, Kind kind, DescribedSchema schema, String database) {
+    return switch (kind) {
+      case CONSTANT, COMPUTED -> value.toString();
+      case OID -> ((Oid) value).shown(schema.showsNumbers());
+      case DATABASE -> database;
+      case SCHEMA -> schema.naming().schema((String) value);
+      case DEFINITION -> schema.naming().inSql((String) value);
+    };
   }
 
   private String rows(List<List<String>> valuesByColumn) {

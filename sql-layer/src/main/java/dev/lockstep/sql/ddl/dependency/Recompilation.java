@@ -21,6 +21,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,9 @@ public final class Recompilation {
 
   /** The dialects in which they were written, found while they still exist. */
   private final Map<StoredDefinition, ClientDialect> dialects = new HashMap<>();
+
+  /** The time zones in which the indexes among them were written. */
+  private final Map<StoredDefinition, ZoneId> zones = new HashMap<>();
 
   /** The dropped objects, in the order in which they are created again. */
   private final List<StoredDefinition> dropped = new ArrayList<>();
@@ -105,9 +109,9 @@ public final class Recompilation {
     dropOutdated(all);
   }
 
-  /** Drops some views and triggers, and all that use them. */
+  /** Drops some views, triggers and indexes, and all that use them. */
   public void drop(List<StoredDefinition> objects) throws StatementException, SQLException {
-    List<StoredDefinition> all = workspace.model().stored("view", "trigger");
+    List<StoredDefinition> all = workspace.model().stored("view", "trigger", "index");
     for (StoredDefinition object : objects) {
       visit(object, all);
     }
@@ -186,6 +190,9 @@ public final class Recompilation {
       return;
     }
     dialects.put(object, WrittenDialect.of(object, text, workspace));
+    if (object.type().equals("index")) {
+      zones.put(object, WrittenZone.ofIndex(object, text, workspace));
+    }
     if (!object.type().equals("view")) {
       return;
     }
@@ -228,7 +235,10 @@ public final class Recompilation {
       // An error of the statements so far is not this object's fault.
       workspace.schema();
       try {
-        List<AnalyzedStatement> translation = workspace.compile(text, dialects.get(object));
+        List<AnalyzedStatement> translation =
+            workspace.inZone(
+                zones.getOrDefault(object, workspace.zone()),
+                () -> workspace.compile(text, dialects.get(object)));
         texts.supersede(object.sql());
         texts.record(CreateText.of(text, Dialect.EXTENDED), translation);
         workspace.add(translation);

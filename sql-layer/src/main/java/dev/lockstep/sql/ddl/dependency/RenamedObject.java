@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
@@ -19,7 +20,7 @@ import java.util.List;
 public record RenamedObject(Rename rename, TextChanges texts, Workspace workspace) {
   /** Adds the statements, and returns false if the name is not that of an index or view. */
   public boolean run() throws StatementException, SQLException {
-    SchemaObjects schema = new WrittenObjects(workspace.catalog(), texts);
+    SchemaObjects schema = new WrittenObjects(workspace.catalog(), texts, workspace);
     StoredDefinition index = schema.find("index", rename.table());
     StoredDefinition view = schema.find("view", rename.table());
     if (index != null) {
@@ -60,6 +61,7 @@ public record RenamedObject(Rename rename, TextChanges texts, Workspace workspac
     Overwrite overwrite = new Overwrite();
     overwrite.set(index, Words.string(stored) + ", name = " + name);
     overwrite.addWithNewVersion(workspace);
+    workspace.catalogChanges().rename(ObjectId.of(index), rename.newName());
     String text = texts.find(index);
     texts.supersede(index.sql());
     if (text != null) {
@@ -70,6 +72,7 @@ public record RenamedObject(Rename rename, TextChanges texts, Workspace workspac
   private void renameView(StoredDefinition view) throws StatementException, SQLException {
     Recompilation all = new Recompilation("rename " + view.label(), texts, workspace);
     all.dropForRename(view, rename);
+    workspace.catalogChanges().rename(ObjectId.of(view), rename.newName());
     all.create();
   }
 }

@@ -140,6 +140,7 @@ final class RenamedText {
 
   private Stream<Mentions.Star> starsWith(List<Mention.Column> uses) {
     return layout.stars().stream()
+        .filter(Mentions.Star::isLabelled)
         .filter(star -> uses.stream().anyMatch(use -> use.span().equals(star.span())));
   }
 

@@ -8,7 +8,6 @@ import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
-import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TextChanges;
@@ -80,6 +79,7 @@ final class Renaming {
       workspace.addVerbatim(dropped.get(i).drop());
     }
     workspace.add(renaming);
+    workspace.catalogChanges().rename(table.id(), rename.nameOf(table.stored()));
     for (SchemaObject object : dropped) {
       workspace.addVerbatim(storedForms.getOrDefault(object, object.stored().sql()));
     }
@@ -124,7 +124,7 @@ final class Renaming {
         storedForms.put(object, stored);
       }
     }
-    if (!object.kind().storesItsText()) {
+    if (!object.hasOwnText()) {
       writtenTexts.put(object, object.writtenText() == null ? null : renamedText(object));
     }
   }
@@ -156,7 +156,7 @@ final class Renaming {
   }
 
   private static boolean isViewOrTrigger(SchemaObject object) {
-    return object.kind() == Kind.VIEW || object.stored().type().equals("trigger");
+    return object.kind().isQuery() || object.stored().type().equals("trigger");
   }
 
   /**
@@ -182,7 +182,7 @@ final class Renaming {
   }
 
   private boolean goesWith(SchemaObject other, SchemaObject gone) throws SQLException {
-    return gone.kind() == Kind.VIEW
+    return gone.kind().isQuery()
         ? gone.id().equals(other.owner())
             || new Dependents(catalog).uses(other.stored(), gone.name())
         : gone.owner().equals(other.owner());

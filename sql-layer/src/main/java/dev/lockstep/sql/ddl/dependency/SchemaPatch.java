@@ -58,6 +58,16 @@ public record SchemaPatch(TextChanges texts, Workspace workspace) {
     workspace.add(new Hints("", List.of(warning)).addedTo(List.of()));
   }
 
+  /** Raises the schema version, so that other connections read the definitions again. */
+  public void raiseVersion() throws StatementException, SQLException {
+    raiseVersion(scratchName());
+  }
+
+  private void raiseVersion(String scratch) {
+    workspace.addVerbatim("CREATE TABLE " + scratch + " (found)");
+    workspace.addVerbatim("DROP TABLE " + scratch);
+  }
+
   private String scratchName() throws StatementException, SQLException {
     return Words.name(workspace.catalog().scratchName("patch"));
   }
@@ -86,9 +96,7 @@ public record SchemaPatch(TextChanges texts, Workspace workspace) {
     }
     String scratch = scratchName();
     overwrite.addTo(workspace);
-    // This raises the schema version, so that other connections read the definitions again.
-    workspace.addVerbatim("CREATE TABLE " + scratch + " (found)");
-    workspace.addVerbatim("DROP TABLE " + scratch);
+    raiseVersion(scratch);
     // A definition that SQLite cannot load must fail here, on the copy of the schema.
     workspace.schema();
   }

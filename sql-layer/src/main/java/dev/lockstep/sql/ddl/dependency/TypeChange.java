@@ -8,11 +8,13 @@ import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.ddl.source.WrittenTable;
+import dev.lockstep.sql.ddl.type.DeclaredTypes;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -25,7 +27,9 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,7 +71,10 @@ public final class TypeChange {
       return false;
     }
     Definition.Column column = new TableText(definition.sql(), tree).column(action.column());
-    if (column == null || action.using() != null || !action.constraints().isEmpty()) {
+    if (column == null
+        || action.using() != null
+        || !action.constraints().isEmpty()
+        || TableModel.of(definition.sql()).orderOf(column.name()) != null) {
       return column != null;
     }
     boolean staysRowid =
@@ -75,7 +82,12 @@ public final class TypeChange {
             && ColumnType.ofColumn(action.type().text(), true).kind() == ColumnType.Kind.INTEGER;
     // An older column may have the name of a custom type without having that type.
     String type = action.type().text();
-    return !staysRowid && (!column.type().text().equals(type) || TypeNames.mayBeCustom(type));
+    String stored = column.type().text();
+    boolean isSame =
+        StoredTypeName.isWide(stored)
+            ? ColumnType.of(stored).equals(ColumnType.of(type).widened())
+            : stored.equals(type) && !DeclaredTypes.becomesWide(action.type());
+    return !staysRowid && (!isSame || TypeNames.mayBeCustom(type));
   }
 
   /**
@@ -119,12 +131,17 @@ public final class TypeChange {
             differs && generated && action.using() != null && names(action.using(), place.column());
         if (lacksText || feedsUsing) {
           throw dependents.refusal(label(place, each.constraint()));
-        } else if (differs) {
+        } else if (differs || changesCollation()) {
           outdated.add(each);
         }
       }
     }
     return outdated;
+  }
+
+  private boolean changesCollation() {
+    return action.collation() != null
+        || TableModel.of(definition.sql()).orderOf(column.name()) != null;
   }
 
   private static boolean names(Expression expression, String column) {
@@ -141,18 +158,24 @@ public final class TypeChange {
 
   private void replace(List<WrittenTable.Computation> outdated)
       throws StatementException, SQLException {
-    TableText compiled = compileForNewType(outdated);
-    Map<TableText.Place, List<Constraint>> fresh = compiled.computations();
+    WrittenZone zones = new WrittenZone(definition, table, outdated, workspace);
+    Map<ZoneId, TableText> translations = new HashMap<>();
     EditedText changed = new EditedText(definition.sql());
-    table.computations.forEach(
-        (place, computations) -> {
-          for (int i = 0; i < computations.size(); i++) {
-            if (outdated.contains(computations.get(i))) {
-              changed.replace(
-                  spanOf(computations.get(i)), compiled.expressionText(fresh.get(place).get(i)));
-            }
+    for (TableText.Place place : table.computations.keySet()) {
+      List<WrittenTable.Computation> computations = table.at(place);
+      for (int i = 0; i < computations.size(); i++) {
+        if (outdated.contains(computations.get(i))) {
+          ZoneId zone = zones.of(place, i);
+          if (!translations.containsKey(zone)) {
+            translations.put(zone, workspace.inZone(zone, () -> compileForNewType(outdated)));
           }
-        });
+          TableText fresh = translations.get(zone);
+          changed.replace(
+              spanOf(computations.get(i)),
+              fresh.expressionText(fresh.computations().get(place).get(i)));
+        }
+      }
+    }
     if (changed.current().equals(definition.sql())) {
       return;
     }
@@ -172,9 +195,21 @@ public final class TypeChange {
     ColumnType type = TypeNames.resolve(action.type().text(), workspace.catalog());
     source.replace(
         column.type().span(),
-        " " + (type.custom() == null ? action.type().text() : type.sql()) + " ");
+        " "
+            + (type.custom() == null && !DeclaredTypes.becomesWide(action.type())
+                ? action.type().text()
+                : DeclaredTypes.storedName(action.type(), type, workspace.catalog()))
+            + " "
+            + (action.collation() == null
+                ? ""
+                : "COLLATE " + SqlNames.quoted(action.collation()) + " "));
+    TableModel.Clause old = TableModel.of(definition.sql()).orderOf(column.name());
+    if (old != null) {
+      source.replace(old.span(), "");
+    }
     try {
-      return TableText.stored(workspace.compileAnew(definition.name(), source.current()));
+      return TableText.stored(
+          workspace.compileAnew(definition.name(), source.current(), workspace.dialect()));
     } catch (StatementException e) {
       throw dependents.misfit("a check or generated column", e);
     }

@@ -19,7 +19,8 @@ import java.util.Map;
 
 /**
  * Finds the dialect in which an object was written, so that its text means the same whichever
- * client causes its recompilation. Unless the model knows it, the stored form is the evidence.
+ * client causes its recompilation. The stored catalog records it. For an object from before that,
+ * the stored form is the evidence.
  */
 final class WrittenDialect {
   private WrittenDialect() {}

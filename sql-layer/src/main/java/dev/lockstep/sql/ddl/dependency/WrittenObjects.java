@@ -5,18 +5,26 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.ddl.mode.Dependents;
+import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
+import dev.lockstep.sql.ddl.source.WrittenTable;
 import dev.lockstep.sql.ddl.split.SchemaObjects;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /** One version of a schema, with its written texts. */
-public record WrittenObjects(Catalog catalog, TextChanges texts) implements SchemaObjects {
+public record WrittenObjects(Catalog catalog, TextChanges texts, Workspace workspace)
+    implements SchemaObjects {
   @Override
   public List<StoredDefinition> ofType(String type) throws SQLException {
     return catalog.schema().stored(type);
@@ -25,6 +33,40 @@ public record WrittenObjects(Catalog catalog, TextChanges texts) implements Sche
   @Override
   public String text(StoredDefinition object) throws SQLException {
     return Objects.requireNonNullElse(texts.find(object), object.sql());
+  }
+
+  @Override
+  public ZoneId zoneOf(StoredDefinition index) throws StatementException, SQLException {
+    return WrittenZone.ofIndex(index, text(index), workspace);
+  }
+
+  @Override
+  public Map<Span, ZoneId> otherZonesIn(
+      StoredDefinition definition, Class<? extends Constraint.Rule> rule)
+      throws StatementException, SQLException {
+    WrittenTable table = new WrittenTable(definition.sql(), text(definition));
+    Map<TableText.Place, List<Constraint>> written = table.written.computations();
+    List<TableText.Place> places =
+        written.keySet().stream()
+            .filter(place -> place.rule() == rule)
+            .filter(place -> table.at(place).size() == written.get(place).size())
+            .toList();
+    WrittenZone zones =
+        new WrittenZone(
+            definition,
+            table,
+            places.stream().flatMap(place -> table.at(place).stream()).toList(),
+            workspace);
+    Map<Span, ZoneId> others = new HashMap<>();
+    for (TableText.Place place : places) {
+      for (int i = 0; i < table.at(place).size(); i++) {
+        ZoneId zone = zones.of(place, i);
+        if (!zone.equals(workspace.zone())) {
+          others.put(TableText.expression(written.get(place).get(i)).span(), zone);
+        }
+      }
+    }
+    return others;
   }
 
   @Override

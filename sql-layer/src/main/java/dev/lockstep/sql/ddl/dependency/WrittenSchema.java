@@ -48,7 +48,7 @@ public final class WrittenSchema {
 
   /** Returns the schema as the statements so far leave it. */
   public SchemaObjects schema() throws StatementException, SQLException {
-    return new WrittenObjects(workspace.catalog(), texts);
+    return new WrittenObjects(workspace.catalog(), texts, workspace);
   }
 
   /** Adds the switch to the standard mode. The definitions from before it become the texts. */
@@ -73,21 +73,44 @@ public final class WrittenSchema {
 
   /** Adds the creation of a table, view, index or trigger. */
   public void create(String sql, Definition tree) throws StatementException, SQLException {
+    create(sql, tree, workspace.compile(sql));
+  }
+
+  /** Adds a CREATE TABLE … AS without the INSERT that ends its translation. */
+  public void createWithoutRows(String sql, Definition tree)
+      throws StatementException, SQLException {
+    create(sql, tree, workspace.compile(sql).subList(0, 1));
+  }
+
+  private void create(String sql, Definition tree, List<AnalyzedStatement> translation)
+      throws StatementException, SQLException {
     CreateText written = CreateText.of(sql, tree);
-    List<AnalyzedStatement> translation = workspace.compile(sql);
     if (!written.head().ifNotExists() || written.name().isEmpty() || !exists(written)) {
       CreateText text =
           tree instanceof Definition.CreateTableAs ? written.translationIn(translation) : written;
       if (text != null) {
         texts.record(text, translation);
+        recordDialect(text.translationIn(translation));
       }
     }
     workspace.add(translation);
   }
 
+  /** A table has no dialect, because clients of several may have written its clauses. */
+  private void recordDialect(CreateText stored) throws SQLException {
+    if (stored != null && !stored.kind().equals("TABLE")) {
+      workspace
+          .catalogChanges()
+          .describe(idOf(stored), row -> row.withDialect(workspace.dialect()));
+    }
+  }
+
+  private static ObjectId idOf(CreateText object) {
+    return new ObjectId(object.kind().equals("TRIGGER"), object.head().name().name());
+  }
+
   private boolean exists(CreateText object) throws StatementException, SQLException {
-    ObjectId id = new ObjectId(object.kind().equals("TRIGGER"), object.head().name().name());
-    return workspace.model().object(id) != null;
+    return workspace.model().object(idOf(object)) != null;
   }
 
   /** Adds ALTER COLUMN … TYPE, and recompiles what relies on the old type. */
@@ -103,7 +126,7 @@ public final class WrittenSchema {
     StoredDefinition now = objectsUnlessFailed().get(key("table", table));
     texts.supersede(old.sql());
     if (now != null) {
-      texts.record(now.sql(), new TableMerge(old.sql(), text, now.sql()).text());
+      texts.record(now.sql(), new TableMerge(old.sql(), text, now.sql()).with(action, sql).text());
     }
   }
 
@@ -173,7 +196,9 @@ public final class WrittenSchema {
   /** Whether an ALTER may give a table another text with the same stored form. */
   private static boolean respells(Definition.AlterTable alter, StoredDefinition object) {
     Alteration action = alter == null ? null : alter.action();
-    return (action instanceof Alteration.SetDefault || action instanceof Alteration.Redefine)
+    return (action instanceof Alteration.SetDefault
+            || action instanceof Alteration.SetType
+            || action instanceof Alteration.Redefine)
         && key("table", alter.name().name()).equals(key(object.type(), object.name()));
   }
 

@@ -1,17 +1,23 @@
 package dev.lockstep.sql.ddl.handler;
 
+import dev.lockstep.sql.catalog.MaterializedView;
 import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.split.OwnColumns;
 import dev.lockstep.sql.ddl.split.Step;
+import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EqualNulls;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.routine.RoutineCommand;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -30,6 +36,7 @@ public final class Dispatcher {
   private final ObjectChanges objects;
   private final TableAlterations alterations;
   private final CompanionIndexes companions;
+  private final MaterializedViewChanges materialized;
 
   /** Begins a request. */
   public Dispatcher(WrittenSchema written, Workspace workspace) {
@@ -38,18 +45,33 @@ public final class Dispatcher {
     SchemaPatch patch = new SchemaPatch(written.texts(), workspace);
     RoutineDependencies dependents =
         new RoutineDependencies(new RoutineStore(workspace), this::defineRoutine);
-    this.routines = new RoutineChanges(patch);
+    this.routines = new RoutineChanges(patch, this::dispatch);
     this.sequences = new SequenceChanges(patch, this::dispatch);
     this.types = new UserTypeChanges(patch, this::dispatch, dependents);
     this.objects = new ObjectChanges(this, written, patch, sequences, dependents);
     this.alterations = new TableAlterations(this, written, patch, sequences, types, dependents);
     this.companions = new CompanionIndexes(workspace, this::dispatch);
+    this.materialized = new MaterializedViewChanges(this::dispatch, written, patch);
   }
 
   /** Adds a statement on routines or function triggers. Returns false for any other statement. */
   public boolean defineRoutine(String sql) throws StatementException, SQLException {
     try {
-      return routines.define(sql);
+      Schema before = workspace.model();
+      List<MaterializedView> views = before.materializedViews();
+      if (!views.isEmpty()
+          && RoutineCommandParser.parse(sql) instanceof RoutineCommand.CreateTrigger create) {
+        MaterializedViewRules.checkTrigger(create.trigger().table(), workspace.model());
+      }
+      boolean isOnRoutines = routines.define(sql);
+      if (isOnRoutines) {
+        materialized.dropOrphans(views);
+        // An index that calls a function may have changed with it.
+        if (!before.objects(Kind.COMPANION_INDEX).isEmpty()) {
+          companions.renew(null, before);
+        }
+      }
+      return isOnRoutines;
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
@@ -62,13 +84,20 @@ public final class Dispatcher {
    */
   public void define(String sql, StatementTree parsed) throws StatementException, SQLException {
     StatementTree tree = parsed == null ? SqlTexts.tryParse(sql, Dialect.EXTENDED) : parsed;
-    String unqualified = OwnColumns.withoutQualifiers(sql, tree);
-    if (!unqualified.equals(sql)) {
+    // Without a tree, a definition would keep no text. The parser reads no named arguments.
+    String plain =
+        tree == null
+            ? RoutineCall.withPositionalArguments(sql, workspace.model().routines())
+            : OwnColumns.withoutQualifiers(sql, tree);
+    if (plain.equals(sql)) {
+      plain = EqualNulls.withOneMoved(sql, tree);
+    }
+    if (!plain.equals(sql)) {
       try {
-        define(unqualified, null);
+        define(plain, null);
         return;
       } catch (StatementException e) {
-        throw e.tracedBack(unqualified, sql);
+        throw e.tracedBack(plain, sql);
       }
     }
     Schema before = workspace.model();
@@ -76,9 +105,13 @@ public final class Dispatcher {
     if (concernsCompanions) {
       companions.makeRoomFor(tree);
     }
-    dispatch(sql, tree);
+    MaterializedViewRules.check(sql, tree, workspace);
+    materialized.around(sql, tree, same -> dispatch(same, tree));
     if (concernsCompanions) {
-      companions.renew(before);
+      companions.renew(tree, before);
+    }
+    if (LimitTriggers.mayBeMissingAfter(sql, tree)) {
+      new LimitTriggers(workspace).createMissing();
     }
   }
 
@@ -87,7 +120,12 @@ public final class Dispatcher {
     try {
       for (Step step : steps) {
         ParsedStatement statement = step.statement();
-        dispatch(statement.sql(), statement.tree());
+        workspace.inZone(
+            step instanceof Step.InZone copy ? copy.zone() : workspace.zone(),
+            () -> {
+              dispatch(statement.sql(), statement.tree());
+              return null;
+            });
         // Reports a step that fails even on empty tables.
         workspace.schema();
       }
@@ -115,13 +153,24 @@ public final class Dispatcher {
     }
   }
 
+  private void drop(String sql, Definition.Drop drop) throws StatementException, SQLException {
+    if (drop.kind() == Definition.ObjectKind.MATERIALIZED_VIEW) {
+      materialized.drop(drop);
+    } else {
+      objects.drop(sql, drop);
+    }
+  }
+
   private void handle(String sql, Definition definition) throws StatementException, SQLException {
     switch (definition.tag()) {
       case CREATE_TABLE -> objects.createTable(sql, (Definition.CreateTable) definition);
       case CREATE_VIEW -> objects.createView(sql, (Definition.CreateView) definition);
+      case CREATE_MATERIALIZED_VIEW ->
+          materialized.create(sql, (Definition.CreateMaterializedView) definition);
+      case REFRESH -> materialized.refresh((Definition.Refresh) definition);
       case CREATE_TABLE_AS, CREATE_INDEX, CREATE_TRIGGER -> objects.create(sql, definition);
       case ALTER_TABLE -> alterations.alter(sql, (Definition.AlterTable) definition);
-      case DROP -> objects.drop(sql, (Definition.Drop) definition);
+      case DROP -> drop(sql, (Definition.Drop) definition);
       case COMMENT -> written.change(sql, null);
       case CREATE_SEQUENCE -> sequences.create(sql, (Definition.CreateSequence) definition);
       case ALTER_SEQUENCE -> sequences.alter(sql, (Definition.AlterSequence) definition);

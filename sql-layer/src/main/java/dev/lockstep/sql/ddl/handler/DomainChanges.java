@@ -2,7 +2,9 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.type.DomainSql;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -12,11 +14,15 @@ import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TypeAction;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.function.StoredCall;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,12 +34,14 @@ record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
       throw Refusal.unsupported(
           "a domain over another domain is not supported; repeat its type and constraints");
     }
+    refuseCalls(domain);
     store.create(domain.name(), domain.sql());
     sample(domain, "value");
   }
 
   void alter(String sql, Domain old, TypeAction action) throws StatementException, SQLException {
     Domain now = changed(sql, old, action);
+    refuseCalls(now);
     String oldDefault = defaultOf(sample(old, "value"), "value");
     List<TypeStore.Column> columns = columnsOf(old);
     store.replace(old.name(), now.name(), now.sql());
@@ -43,6 +51,23 @@ record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
         setCheck(column, now);
       } else if (oldDefault.equals(defaultOf(tableOf(column), column.name()))) {
         inheritDefault(column, now);
+      }
+    }
+  }
+
+  /** Version 0.4.0 accepted a call in a default, and failed when a row needed it. */
+  private void refuseCalls(Domain domain) throws StatementException, SQLException {
+    Routines routines = store.catalog().routines();
+    StatementTree tree =
+        routines.isEmpty() ? null : SqlTexts.tryParse(domain.sql(), Dialect.EXTENDED);
+    if (!(tree instanceof Definition.CreateDomain create)) {
+      return;
+    }
+    for (Constraint each : create.constraints()) {
+      if (each.rule() instanceof Constraint.Check check
+          && check.condition().contains(node -> StoredCall.isCall(node, routines))) {
+        throw Refusal.unsupported(
+            "a domain's check cannot call a function of your own; write out its expression");
       }
     }
   }
@@ -101,14 +126,15 @@ record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
     } else if (action instanceof Alteration.SetType set) {
       Domain now = catalog.types().domainNamedBy(set.type().text());
       if (old != null || now != null) {
-        setType(sql, column, set.type(), old, now);
+        setType(sql, column, set, old, now);
         return true;
       }
     }
     return false;
   }
 
-  private void setType(String sql, TypeStore.Column column, TypeName type, Domain old, Domain now)
+  private void setType(
+      String sql, TypeStore.Column column, Alteration.SetType set, Domain old, Domain now)
       throws StatementException, SQLException {
     if (old != null) {
       setCheck(column, null);
@@ -118,7 +144,10 @@ record DomainChanges(TypeStore store, Workspace workspace, Definer steps) {
         steps.define(column.alter() + " DROP DEFAULT");
       }
     }
-    steps.define(now == null ? sql : new SourceText(sql).replace(type.span(), now.baseType()));
+    steps.define(
+        now == null
+            ? sql
+            : new SourceText(sql).replace(set.type().span(), now.typeFor(set.constraints())));
     if (now != null) {
       setCheck(column, now);
       if (now.defaultValue() != null && defaultOf(tableOf(column), column.name()).isEmpty()) {

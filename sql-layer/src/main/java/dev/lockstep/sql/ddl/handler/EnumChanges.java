@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Creates and alters enums. Only RENAME VALUE visits rows. */
+/** Creates and alters enums. RENAME VALUE updates rows, and new ranks rebuild companion indexes. */
 record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
   /** PostgreSQL's limit. */
   private static final int LABEL_BYTES_MAX = 63;
@@ -47,18 +47,39 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     if (action instanceof TypeAction.RenameType rename) {
       replace(type, new EnumType(rename.newName(), type.labels()));
     } else if (action instanceof TypeAction.RenameValue rename) {
-      renameValue(type, rename.label(), rename.newLabel());
+      List<StoredDefinition> companions = dropCompanions(type);
+      rebuild(companions, type, renameValue(type, rename.label(), rename.newLabel()));
     } else if (!(action instanceof TypeAction.AddValue add)) {
       throw Refusal.of(SqlState.WRONG_OBJECT_TYPE, type.name() + " is not a domain");
     } else if (add.ifNotExists() && type.labels().contains(add.label())) {
       store.patch().doNothing();
     } else {
-      addValue(
-          type,
-          add.neighbor() == null
-              ? type.labels().size()
-              : rank(type, add.neighbor()) + (add.before() ? 0 : 1),
-          add.label());
+      int last = type.labels().size();
+      int rank =
+          add.neighbor() == null ? last : rank(type, add.neighbor()) + (add.before() ? 0 : 1);
+      // A label at the end leaves all stored ranks as they are.
+      List<StoredDefinition> companions = rank == last ? List.of() : dropCompanions(type);
+      rebuild(companions, type, addValue(type, rank, add.label()));
+    }
+  }
+
+  /** Drops and returns the indexes that store the ranks of an enum. */
+  private List<StoredDefinition> dropCompanions(EnumType type)
+      throws StatementException, SQLException {
+    List<StoredDefinition> companions =
+        workspace.objects().stream()
+            .filter(each -> CompanionIndexes.holdsRanks(each) && EnumSql.mentions(each.sql(), type))
+            .toList();
+    for (StoredDefinition companion : companions) {
+      steps.define(companion.drop());
+    }
+    return companions;
+  }
+
+  private void rebuild(List<StoredDefinition> companions, EnumType old, EnumType now)
+      throws StatementException, SQLException {
+    for (StoredDefinition companion : companions) {
+      steps.define(EnumSql.renewed(companion.sql(), old, now));
     }
   }
 
@@ -122,7 +143,7 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
   }
 
   /** Adds the new label, moves the rows and defaults to it, and removes the old one. */
-  private void renameValue(EnumType type, String label, String newLabel)
+  private EnumType renameValue(EnumType type, String label, String newLabel)
       throws StatementException, SQLException {
     EnumType both = addValue(type, rank(type, label), newLabel);
     List<TypeStore.Column> columns = columnsOf(type);
@@ -132,11 +153,12 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
       }
     }
     moveRows(columns, label, newLabel);
-    replace(
-        both,
+    EnumType renamed =
         new EnumType(
-            type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList()));
+            type.name(), both.labels().stream().filter(each -> !each.equals(label)).toList());
+    replace(both, renamed);
     requireUnused(type, label);
+    return renamed;
   }
 
   /** For the application, the rows stay the same. So no trigger fires, not even by a cascade. */

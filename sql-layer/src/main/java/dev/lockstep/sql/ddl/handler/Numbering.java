@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
@@ -106,7 +107,7 @@ final class Numbering {
   private static boolean isPrimaryKey(TableModel table, String constraint) {
     TableModel.Clause key = table.clauses(TableModel.Kind.PRIMARY_KEY).get(0);
     return constraint == null
-        || key.equals(table.constraint(constraint))
+        || key.equals(new ConstraintNames(table).find(constraint))
         || key.equals(table.unnamedKey(constraint));
   }
 

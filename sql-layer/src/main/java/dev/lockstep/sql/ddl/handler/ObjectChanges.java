@@ -67,6 +67,7 @@ final class ObjectChanges {
   private void replaceView(String sql, Definition.CreateView view)
       throws StatementException, SQLException {
     String name = view.head().name().name();
+    SchemaChanges.refuseDropOfView(name, workspace.model());
     Recompilation triggers = new Recompilation("replace view " + name, written.texts(), workspace);
     Recompilation users = new Recompilation("replace view " + name, written.texts(), workspace);
     triggers.dropTriggersOf(name);
@@ -89,6 +90,9 @@ final class ObjectChanges {
         sequences.drop(sql, drop, name);
       }
       return;
+    }
+    for (ObjectName name : drop.names()) {
+      SchemaChanges.refuseDropOfView(name.name(), workspace.model());
     }
     routines.before(drop);
     List<Sequence> owned = new ArrayList<>();

@@ -2,7 +2,6 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.ddl.dependency.FunctionCallers;
-import dev.lockstep.sql.ddl.dependency.Recompilation;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
@@ -19,6 +18,7 @@ import dev.lockstep.sql.syntax.routine.RoutineCommand.Reference;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import dev.lockstep.sql.syntax.routine.RoutineText;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.function.FunctionTable;
@@ -30,15 +30,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /** Carries out the statements on functions and procedures. */
 final class RoutineChanges {
   private final SchemaPatch patch;
   private final Workspace workspace;
   private final RoutineStore store;
+  private final FunctionCallers.Steps steps;
 
-  RoutineChanges(SchemaPatch patch) {
+  RoutineChanges(SchemaPatch patch, FunctionCallers.Steps steps) {
+    this.steps = steps;
     this.patch = patch;
     this.workspace = patch.workspace();
     this.store = new RoutineStore(workspace);
@@ -53,7 +54,6 @@ final class RoutineChanges {
     }
     RoutineCommand command = RoutineCommandParser.parse(sql);
     if (command instanceof RoutineCommand.Create create) {
-      checkDynamicSql(create.routine());
       create(create.routine(), create.orReplace());
       warnOfInvoker(create.routine(), sql);
     } else if (command instanceof RoutineCommand.Drop drop) {
@@ -75,19 +75,6 @@ final class RoutineChanges {
       return command != null && new TriggerChanges(patch, store).define(command);
     }
     return true;
-  }
-
-  /**
-   * Migrations for PostgreSQL often define such routines for tools, and never reach the EXECUTE.
-   */
-  private void checkDynamicSql(Routine routine) throws StatementException {
-    Optional<String> refusal = routine.dynamicSqlRefusal();
-    if (refusal.isEmpty()) {
-      return;
-    } else if (!workspace.dialect().isPostgresql()) {
-      throw Refusal.unsupported(refusal.get());
-    }
-    patch.warn("a call will fail if it reaches this statement: " + refusal.get());
   }
 
   private void warnOfInvoker(Routine routine, String sql) {
@@ -130,11 +117,21 @@ final class RoutineChanges {
     }
     signatures.checkReplacement(old, routine);
     RoutineView view = viewOf(old);
-    Recompilation callers = new FunctionCallers(patch, old).dropForReplacement();
     boolean gainsRights = routine.isSecurityDefiner() && !old.isSecurityDefiner();
-    store.put(
-        new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights));
-    callers.create();
+    RoutineView replacement =
+        new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights);
+    // A repeated migration should rebuild no index.
+    if (definition.equals(view.definition())) {
+      store.put(replacement);
+      return;
+    }
+    new FunctionCallers(patch, old)
+        .replace(
+            () -> {
+              store.put(replacement);
+              return null;
+            },
+            steps);
   }
 
   /** Stores a new routine, unless that would change what a view calls. */
@@ -154,7 +151,8 @@ final class RoutineChanges {
         ? new Signatures(catalog).twinOf(routine, name) != null
         : catalog.isUsed(RoutineView.nameOf(name))) {
       throw Refusal.of(SqlState.DUPLICATE_FUNCTION, "routine " + name + " already exists");
-    } else if (routine.kind() == Routine.Kind.FUNCTION && isReserved(name)) {
+    } else if (routine.kind() == Routine.Kind.FUNCTION
+        && isReserved(QualifiedName.localPart(name))) {
       throw Refusal.unsupported(
           "overloading the built-in function "
               + name
@@ -195,7 +193,7 @@ final class RoutineChanges {
       }
       FunctionCallers callers = new FunctionCallers(patch, routine);
       if (drop.cascades()) {
-        callers.drop();
+        callers.drop(steps);
       } else {
         callers.refuse("drop");
       }
@@ -205,7 +203,11 @@ final class RoutineChanges {
 
   private void rename(Routine routine, String name) throws StatementException, SQLException {
     String viewName = viewNameFor(name, routine);
-    new FunctionCallers(patch, routine).refuse("rename");
+    if (QualifiedName.localPart(name).equals(QualifiedName.localPart(routine.name()))) {
+      new FunctionCallers(patch, routine).followMove(name);
+    } else {
+      new FunctionCallers(patch, routine).refuse("rename");
+    }
     RoutineView view = viewOf(routine);
     add(
         new RoutineView(
@@ -214,15 +216,26 @@ final class RoutineChanges {
       store.replace(trigger, trigger.withFunction(name));
     }
     store.remove(view);
+    store.noteRename(view, viewName);
   }
 
   /** PUBLIC's right is stored with the routine, and the rights of users with those on tables. */
   private void grant(RoutineCommand.Grant grant) throws StatementException, SQLException {
+    String schema =
+        grant.schema().equals("main")
+            ? QualifiedName.PUBLIC
+            : workspace.model().schemaNamed(grant.schema());
+    if (schema == null) {
+      throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + grant.schema());
+    }
     List<RoutineView> views = new ArrayList<>();
     for (Reference reference : grant.routines()) {
       for (Routine routine :
           reference.name() == null ? store.routines().all() : List.of(existing(reference))) {
-        if (reference.kind() == null || reference.kind() == routine.kind()) {
+        boolean isMeant =
+            reference.name() != null
+                || SqlNames.same(QualifiedName.ofStored(routine.name()).schema(), schema);
+        if (isMeant && (reference.kind() == null || reference.kind() == routine.kind())) {
           views.add(viewOf(routine));
         }
       }

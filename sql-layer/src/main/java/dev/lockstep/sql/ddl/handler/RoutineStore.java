@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.legacy.schema.RoutineView;
@@ -39,8 +40,15 @@ record RoutineStore(Workspace workspace) {
   /** Replaces a trigger, and keeps its comment. */
   void replace(FunctionTrigger old, FunctionTrigger now) throws StatementException, SQLException {
     RoutineView view = RoutineView.of(routines().objectOf(old.table(), old.name()));
+    RoutineView replacement = RoutineView.of(now, view.comment());
     remove(view);
-    put(RoutineView.of(now, view.comment()));
+    put(replacement);
+    noteRename(view, replacement.name());
+  }
+
+  /** Says that the view of this name has taken the place of another, so that the OID stays. */
+  void noteRename(RoutineView old, String name) throws SQLException {
+    workspace.catalogChanges().rename(ObjectId.ofRelation(old.name()), name);
   }
 
   /** Returns a table's triggers, including the disabled ones. */

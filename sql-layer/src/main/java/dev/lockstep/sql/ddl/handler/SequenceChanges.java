@@ -2,17 +2,20 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
+import dev.lockstep.sql.ddl.plan.SequenceOptions;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.legacy.schema.SequenceNotes;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -86,13 +89,12 @@ final class SequenceChanges {
       workspace.add(workspace.compile(sql));
       return;
     }
-    if (!alter.options().stream().allMatch(SequenceChanges::suitsCounter)) {
+    if (!alter.options().stream().allMatch(SequenceChanges::suitsCounter)
+        || SequenceOptions.setEnd(alter.options())) {
       requireTable(name);
     }
-    for (SequenceOption option : alter.options()) {
-      if (option.kind() == SequenceOption.Kind.START) {
-        setStart(SequenceNames.require(name, catalog()), option.value());
-      }
+    if (!alter.options().isEmpty()) {
+      setOptions(SequenceNames.require(name, catalog()), alter.options());
     }
     workspace.add(workspace.compile(sql));
     setOwner(name, alter.clauses());
@@ -108,20 +110,34 @@ final class SequenceChanges {
         };
   }
 
-  private void setStart(Sequence sequence, String value) throws StatementException, SQLException {
-    if (value == null || !value.matches("-?\\d{1,18}")) {
-      throw Refusal.of(
-          SqlState.INVALID_PARAMETER_VALUE, "START needs a whole number of at most 18 digits");
+  /** Records the start and the limits. The planner then changes the sequence's row. */
+  private void setOptions(Sequence sequence, List<SequenceOption> options)
+      throws StatementException, SQLException {
+    for (SequenceOption option : options) {
+      if (option.kind() == SequenceOption.Kind.START
+          && (option.value() == null || !option.value().matches("-?\\d{1,18}"))) {
+        throw Refusal.of(
+            SqlState.INVALID_PARAMETER_VALUE, "START needs a whole number of at most 18 digits");
+      }
+    }
+    SequenceOptions changed;
+    try {
+      changed = SequenceOptions.of(options, sequence, catalog());
+    } catch (UntranslatableException e) {
+      throw e.asRefusal();
+    }
+    if (changed.start() == sequence.start() && changed.limits().equals(sequence.limits())) {
+      return;
     }
     StoredDefinition table =
         catalog().definition(sequence.isCounter() ? sequence.table() : sequence.name());
-    String plain = table.sql().replace(SequenceNotes.starting(sequence.start()), "");
-    String note = SequenceNotes.starting(Long.parseLong(value));
-    patch.set(
-        table,
-        sequence.isCounter()
-            ? withNote(plain, sequence.column(), note)
-            : plain.replace(SequenceUpdate.COLUMNS, note + SequenceUpdate.COLUMNS));
+    if (sequence.isCounter()) {
+      String plain = table.sql().replace(SequenceNotes.starting(sequence.start()), "");
+      patch.set(table, withNote(plain, sequence.column(), SequenceNotes.starting(changed.start())));
+    } else {
+      new LimitTriggers(workspace).drop(sequence.name());
+      patch.set(table, SequenceNotes.replacedIn(table.sql(), changed.start(), changed.limits()));
+    }
   }
 
   private void setOwner(String name, List<Clause> clauses) throws StatementException, SQLException {
@@ -216,6 +232,7 @@ final class SequenceChanges {
           workspace.compile(
               "ALTER TABLE %s RENAME TO %s"
                   .formatted(Words.name(sequence.name()), Words.name(newName))));
+      workspace.catalogChanges().rename(ObjectId.ofRelation(sequence.name()), newName);
       UnaryOperator<String> edit = sql -> withCallsRenamed(sql, sequence.name(), newName);
       patch.editAll(edit, edit);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.ddl.handler;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.information.DescribedType;
+import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -26,15 +27,18 @@ import java.util.stream.Stream;
 record Signatures(Catalog catalog) {
   /** The types that a column may have although Lockstep does not check their values. */
   private static final Pattern UNCHECKED =
-      Pattern.compile("blob|macaddr8?|xml|timetz|time with time zone|oid|name");
+      Pattern.compile(
+          "blob|inet|cidr|macaddr8?|xml|timetz|time with time zone|oid|name|regclass|regtype");
 
   /** Returns a routine's definition with each %TYPE replaced, as PostgreSQL does at creation. */
   String resolved(Routine routine, String name) throws StatementException, SQLException {
     Map<RoutineType, String> types = new HashMap<>();
     for (RoutineType type : typesOf(routine)) {
       if (type.kind() == RoutineType.Kind.NAMED && !exists(type.name())) {
-        throw Refusal.of(
-            SqlState.UNDEFINED_OBJECT, "no such type: " + type.name() + " (in " + name + ")");
+        throw MissingFeatures.explain(
+            routine.sql(),
+            Refusal.of(
+                SqlState.UNDEFINED_OBJECT, "no such type: " + type.name() + " (in " + name + ")"));
       }
       types.put(type, resolved(type));
     }

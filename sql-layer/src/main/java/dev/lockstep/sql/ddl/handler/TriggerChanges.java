@@ -51,13 +51,17 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
       throws StatementException, SQLException {
     Catalog catalog = store.catalog();
     CatalogTable table = existingTable(trigger.table(), catalog);
-    if (catalog.definition(table.name()) == null
-        || !catalog.isTable(table.name())
-        || SequenceUpdate.isSequence(table.createTable())) {
+    boolean isView = table.view() != null;
+    if (isView
+        ? SqlNames.lower(table.name()).startsWith("lockstep_")
+        : catalog.definition(table.name()) == null
+            || !catalog.isTable(table.name())
+            || SequenceUpdate.isSequence(table.createTable())) {
       throw Refusal.of(
           SqlState.WRONG_OBJECT_TYPE,
           table.name() + " is not an ordinary table, so it cannot have this trigger");
     }
+    TriggerRules.check(trigger, isView);
     for (String column : trigger.columns()) {
       existingColumn(column, table);
     }
@@ -76,6 +80,10 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
     RoutineView old = RoutineView.of(catalog.routines().objectOf(table.name(), trigger.name()));
     if (old == null || !orReplace) {
       requireUnused(table.name(), trigger.name());
+    } else if (old.trigger().kind().deferral() != null) {
+      throw Refusal.of(
+          SqlState.DUPLICATE_OBJECT,
+          "the constraint trigger " + trigger.name() + " cannot be replaced; drop it first");
     }
     store.put(RoutineView.of(trigger, old == null ? null : old.comment()));
   }
@@ -87,6 +95,9 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
       if (words.are(i, "SELECT")) {
         throw Refusal.unsupported(
             "a trigger's WHEN cannot have a subquery; test it in the function");
+      } else if (words.isOneOf(i, "OLD", "NEW") && !trigger.kind().isForEachRow()) {
+        throw Refusal.of(
+            Refusal.INVALID_DEFINITION, "a statement trigger's WHEN cannot use OLD or NEW");
       } else if (isField(words, i)) {
         existingColumn(words.unquoted(i), table);
       } else if ((words.are(i, "OLD") && trigger.events().contains(Definition.Event.INSERT))

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
@@ -104,6 +105,10 @@ record TypeStore(SchemaPatch patch) {
     }
     drop(name);
     create(newName, definition);
+    patch
+        .workspace()
+        .catalogChanges()
+        .rename(ObjectId.ofRelation(TypeView.PREFIX + name), TypeView.PREFIX + newName);
     patch.editAll(stored -> stored, written -> renamed(written, name, newName));
     for (Domain user : domainsUsing(name)) {
       replace(user.name(), user.name(), renamed(user.sql(), name, newName));

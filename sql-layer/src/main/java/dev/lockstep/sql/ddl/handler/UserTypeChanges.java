@@ -1,13 +1,17 @@
 package dev.lockstep.sql.ddl.handler;
 
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.lower.value.EnumSql;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.Alteration;
@@ -17,6 +21,7 @@ import dev.lockstep.sql.syntax.TypeAction;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 
 /** Carries out the statements on enums and domains. */
@@ -49,10 +54,34 @@ final class UserTypeChanges {
   void createDomain(String sql, Definition.CreateDomain create)
       throws StatementException, SQLException {
     try {
-      domains.create(Domain.of(sql, create).withName(newName(sql, create.name())));
+      Domain domain = withCheckedCollation(Domain.of(sql, create));
+      if (domain.collation() != null) {
+        // The domain's view has no place for the mark that keeps it from older members.
+        patch
+            .workspace()
+            .addVerbatim(
+                "SELECT " + FormatGate.mark(FirstFormat.COLLATIONS, "COLLATE in a domain") + " 1");
+      }
+      domains.create(domain.withName(newName(sql, create.name())));
     } catch (StatementException e) {
       throw e.withoutPlace();
     }
+  }
+
+  /** Leaves out a collation that changes nothing, so that earlier releases can read it. */
+  private Domain withCheckedCollation(Domain domain) throws StatementException, SQLException {
+    String name = domain.collation();
+    Collations collations = store.catalog().collations();
+    if (name == null) {
+      return domain;
+    } else if (Collations.isOfSqlite(name)) {
+      throw Refusal.unsupported(
+          "COLLATE " + name + " is not supported in a domain; declare it with the columns");
+    } else if (Collations.isDefault(name)
+        || !(collations.named(name).isIcu() || collations.ofDatabase().isIcu())) {
+      return domain.withCollation(null);
+    }
+    return domain;
   }
 
   void change(String sql, Definition.ChangeType change) throws StatementException, SQLException {
@@ -125,8 +154,10 @@ final class UserTypeChanges {
       require(cascades && !SqlNames.same(name, domain.name()), name, "domain " + domain.name());
       drop(domain.name(), true, true);
     }
-    for (TypeStore.Column column :
-        type == null ? domains.columnsOf(types.domain(name)) : enums.columnsOf(type)) {
+    if (cascades) {
+      dropMaterializedViewsWith(columnsOf(name, types));
+    }
+    for (TypeStore.Column column : columnsOf(name, types)) {
       require(cascades, name, "column " + column.table() + "." + column.name());
       steps.define(
           "ALTER TABLE %s DROP COLUMN IF EXISTS %s CASCADE"
@@ -143,6 +174,28 @@ final class UserTypeChanges {
       }
     }
     store.drop(name);
+  }
+
+  private List<TypeStore.Column> columnsOf(String name, UserTypes types)
+      throws StatementException, SQLException {
+    EnumType type = types.enumType(name);
+    return type == null ? domains.columnsOf(types.domain(name)) : enums.columnsOf(type);
+  }
+
+  /** A materialized view cannot lose a column, so it goes as a whole. */
+  private void dropMaterializedViewsWith(List<TypeStore.Column> columns)
+      throws StatementException, SQLException {
+    Schema schema = patch.workspace().model();
+    List<String> views =
+        columns.stream()
+            .map(TypeStore.Column::table)
+            .filter(table -> schema.materializedView(table) != null)
+            .distinct()
+            .map(Words::name)
+            .toList();
+    if (!views.isEmpty()) {
+      steps.define("DROP MATERIALIZED VIEW " + String.join(", ", views) + " CASCADE");
+    }
   }
 
   private static void require(boolean cascades, String type, String dependent)

@@ -3,8 +3,10 @@ package dev.lockstep.sql.ddl.hint;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.inverted.InvertedIndex;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.GinDefinition;
 import dev.lockstep.sql.syntax.Hint;
 import dev.lockstep.sql.syntax.HintedStatement;
 import dev.lockstep.sql.syntax.text.Span;
@@ -23,9 +25,11 @@ final class DefinitionHints {
   private final Catalog catalog;
   private final Words words;
   private final EditedText text;
+  private final Hints.Trial trial;
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  DefinitionHints(HintedStatement statement, Catalog catalog) {
+  DefinitionHints(HintedStatement statement, Catalog catalog, Hints.Trial trial) {
+    this.trial = trial;
     this.statement = statement;
     this.catalog = catalog;
     this.words = Words.of(statement.sql());
@@ -43,7 +47,7 @@ final class DefinitionHints {
         warn(action.topic());
       } else if (hint instanceof Hint.Include include) {
         appendToKeys(include);
-      } else {
+      } else if (!invert((Hint.SearchIndex) hint)) {
         leaveEmpty((Hint.SearchIndex) hint);
       }
     }
@@ -81,8 +85,8 @@ final class DefinitionHints {
       case DEFAULT -> throw new IllegalArgumentException("a default needs no warning");
       case CLUSTER -> "CLUSTER is ignored: rows stay in their order";
       case COLUMN_STATISTICS -> "SET STATISTICS is ignored: ANALYZE chooses its own sample";
-      case CONCURRENTLY ->
-          "CONCURRENTLY is ignored: other writes wait until the statement has finished";
+      case IDENTITY_KIND -> "SET GENERATED is ignored: an identity column accepts your own values";
+      case CONCURRENTLY -> Hints.NOT_CONCURRENT;
       case DEFERRABLE_KEY -> "DEFERRABLE is ignored: a unique key is checked at once, for each row";
       case INCLUDE_IN_KEY ->
           "INCLUDE is ignored in a unique key: its columns are read from the table";
@@ -106,6 +110,29 @@ final class DefinitionHints {
     warnings.add("the columns of INCLUDE become the last keys of the index");
   }
 
+  /** Declares an inverted index. Returns false if no key of it would have terms. */
+  private boolean invert(Hint.SearchIndex index) throws SQLException {
+    if (catalog.dialect().isInUpgrade() || !catalog.indexes().hasRowid(index.table().name())) {
+      return false;
+    }
+    String keys = GinDefinition.written(index, words);
+    String head = text.current(new Span(0, index.span().start()));
+    try {
+      if (trial.translate(head + keys).stream()
+          .allMatch(each -> InvertedIndex.of(each.sql()) == null)) {
+        return false;
+      }
+    } catch (StatementException lacksFunctionOrSyntax) {
+      return false;
+    }
+    text.replace(index.span(), keys);
+    Span lastKey = index.keys().get(index.keys().size() - 1).span();
+    if (words.are(lastKey.endToken(words.tokens()) + 1, "WITH")) {
+      warn(Hint.Topic.STORAGE);
+    }
+    return true;
+  }
+
   /**
    * Makes an index without entries, since a B-tree would cost writes and serve none of the
    * searches. It has the name and the columns, so that later statements can drop or rename them.
@@ -113,7 +140,8 @@ final class DefinitionHints {
   private void leaveEmpty(Hint.SearchIndex index) throws SQLException {
     CatalogTable table = catalog.table(index.table().name());
     String columns =
-        index.columns().stream()
+        index.keys().stream()
+            .flatMap(key -> key.names().stream())
             .filter(
                 key -> !key.inExpression() || (table != null && table.column(key.name()) != null))
             .map(key -> Words.name(key.name()))

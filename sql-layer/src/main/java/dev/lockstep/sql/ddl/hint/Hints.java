@@ -36,8 +36,17 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
   /** The text that runs in place of a skipped statement. */
   public static final String NO_EFFECT = "PRAGMA no_effect";
 
+  /** The warning for CONCURRENTLY. A leader that builds the index in steps leaves it out. */
+  public static final String NOT_CONCURRENT =
+      "CONCURRENTLY is ignored: other writes wait until the statement has finished";
+
   private static final AnalyzedStatement NOTHING =
       new StatementBuilder(NO_EFFECT, StatementKind.PRAGMA_READ).build();
+
+  /** Translates a definition without carrying it out. */
+  public interface Trial {
+    List<AnalyzedStatement> translate(String definition) throws StatementException, SQLException;
+  }
 
   /** Creates the result for a text that has not been parsed. */
   public Hints(String remainder, List<String> warnings) {
@@ -54,13 +63,14 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
    *
    * @throws StatementException if a hint names a missing table, or a setting would change results
    */
-  public static Hints of(String sql, Catalog catalog) throws StatementException, SQLException {
+  public static Hints of(String sql, Catalog catalog, Trial trial)
+      throws StatementException, SQLException {
     Hints first = ExpressionHints.of(sql);
     if (!VERBS.matcher(sql).lookingAt()) {
       return first;
     }
     try {
-      Hints second = parsed(first.remainder, catalog);
+      Hints second = parsed(first.remainder, catalog, trial);
       return new Hints(
           second.remainder,
           second.tree,
@@ -70,7 +80,8 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
     }
   }
 
-  private static Hints parsed(String sql, Catalog catalog) throws StatementException, SQLException {
+  private static Hints parsed(String sql, Catalog catalog, Trial trial)
+      throws StatementException, SQLException {
     SqlParser parser = new SqlParser(sql, Dialect.EXTENDED);
     Utility utility = parser.parseUtility();
     if (utility != null) {
@@ -81,7 +92,7 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
     HintedStatement definition = parser.parseWithHints().orRespelled();
     return definition.hints().isEmpty()
         ? new Hints(sql, definition.tree(), List.of())
-        : new DefinitionHints(definition, catalog).remove();
+        : new DefinitionHints(definition, catalog, trial).remove();
   }
 
   /** Returns the result for a statement that leaves nothing to run. */

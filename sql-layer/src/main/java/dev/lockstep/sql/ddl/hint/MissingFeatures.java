@@ -23,10 +23,15 @@ public final class MissingFeatures {
   /** The advice for the errors whose messages begin with a match of the pattern. */
   private record Advice(String pattern, String message) {}
 
-  private static final String SCHEMAS =
-      "further schemas are not supported; use the schema public, or a database for each schema";
   private static final String TEXT_SEARCH =
       "PostgreSQL's text search is not supported; use an FTS5 table with MATCH, or ILIKE";
+
+  private static final String JSONPATH =
+      "jsonpath is not supported; use @>, #> or jsonb_array_elements()";
+  private static final String XML =
+      "XML is not supported; read and write it in the application, or store JSONB";
+  private static final String TRANSACTION_IDS =
+      "the ids of transactions are not supported; use a sequence, or the column tx of a feed";
 
   private static final List<Feature> STATEMENTS =
       List.of(
@@ -41,9 +46,6 @@ public final class MissingFeatures {
               "row security is not supported; filter in the application, or grant rights on a"
                   + " view"),
           new Feature(
-              defines("MATERIALIZED VIEW").or(begins("REFRESH MATERIALIZED")),
-              "materialized views are not supported; use a view, or CREATE TABLE … AS"),
-          new Feature(
               tableHas("PARTITION BY", "PARTITION OF", "ATTACH PARTITION", "DETACH PARTITION"),
               "partitions are not supported; use one table with an index"),
           new Feature(
@@ -54,18 +56,19 @@ public final class MissingFeatures {
               "ENABLE TRIGGER and DISABLE TRIGGER need an ALTER TABLE without other actions, and"
                   + " without REPLICA"),
           new Feature(
-              begins("DROP SCHEMA PUBLIC", "DROP SCHEMA IF EXISTS PUBLIC"),
-              "the schema public cannot be dropped; drop its tables, as Flyway's clean does"),
-          new Feature(defines("SCHEMA").or(begins("ALTER").and(has("SET SCHEMA"))), SCHEMAS),
+              begins("CREATE SCHEMA")
+                  .and(has("TABLE", "VIEW", "SEQUENCE", "INDEX", "TRIGGER", "GRANT")),
+              "statements inside CREATE SCHEMA are not supported; send them after it"),
           new Feature(
               begins("CREATE TYPE").and(has("AS (", "AS RANGE")),
               "composite and range types are not supported; use several columns"),
           new Feature(defines("TEXT SEARCH"), TEXT_SEARCH),
           new Feature(defines("RULE"), "rules are not supported; use a trigger"),
           new Feature(
-              defines("CAST").or(defines("OPERATOR")).or(defines("COLLATION")),
-              "casts, operators and collations cannot be defined; write the expression where it is"
-                  + " used"),
+              defines("CAST").or(defines("OPERATOR")),
+              "casts and operators cannot be defined; write the expression where it is used"),
+          new Feature(
+              begins("ALTER COLLATION"), "ALTER COLLATION is not supported; create another one"),
           new Feature(
               defines("PUBLICATION")
                   .or(defines("SUBSCRIPTION"))
@@ -85,17 +88,56 @@ public final class MissingFeatures {
                   .and(has("READ ONLY", "READ WRITE")),
               "SET TRANSACTION takes only an isolation level; use Connection.setReadOnly"));
 
+  /** These stay syntax errors, and only get {@linkplain #withAdvice advice}. */
+  private static final List<Feature> SYNTAX_ERRORS =
+      List.of(
+          new Feature(
+              begins("PREPARE TRANSACTION", "COMMIT PREPARED", "ROLLBACK PREPARED"),
+              "two-phase commit is not supported; use an outbox with a feed"),
+          new Feature(
+              begins("PREPARE _ AS", "PREPARE _ (", "DEALLOCATE"),
+              "PREPARE is not supported; use a PreparedStatement"),
+          new Feature(
+              begins("DECLARE").and(has("CURSOR")),
+              "cursors exist only in routines; send the query, whose result is streamed"),
+          new Feature(
+              has("TABLESAMPLE _ ("), "TABLESAMPLE is not supported; filter by random() < 0.1"),
+          new Feature(
+              has("CHECK OPTION ;"),
+              "WITH CHECK OPTION is not supported; use a check on the table"));
+
+  private static final String XML_FUNCTION = "xpath(_exists)?|xml\\w+|\\w+_to_xml\\w*";
+  private static final String ID_FUNCTION = "txid_\\w+|pg_current_(xact_id\\w*|snapshot)";
+
   private static final Pattern SEARCH_FUNCTION =
       Pattern.compile("(?i)\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight");
+
+  /** The functions of XML that have keywords among their arguments. */
+  private static final Pattern XML_SYNTAX =
+      Pattern.compile("(?i)xml(element|forest|parse|pi|root|serialize|table|exists)");
 
   private static final List<Advice> ERRORS =
       List.of(
           new Advice(
               "no such table: (pg_catalog\\.|main\\.)?pg_",
               "this part of PostgreSQL's catalog is not supported; use information_schema"),
-          new Advice("unknown database ", SCHEMAS),
+          new Advice("(unknown|no such) function: (" + ID_FUNCTION + ")\\b", TRANSACTION_IDS),
+          new Advice("(unknown|no such) function: (" + XML_FUNCTION + ")\\b", XML),
           new Advice(
-              "no such collation sequence", "texts sort by code point, or with COLLATE NOCASE"));
+              "no such function: has_(database|sequence|function|column)_privilege\\b",
+              "of these functions, only those for tables and schemas exist; query lockstep.grants"),
+          new Advice("no such table: jsonb_path_", JSONPATH),
+          new Advice("cannot cast to the type jsonpath", JSONPATH),
+          new Advice(
+              "(cannot cast to the type|no such type:) (tsvector|tsquery|regconfig)\\b",
+              TEXT_SEARCH),
+          new Advice("cannot cast to the type xml", XML),
+          new Advice(
+              "the operator \\[]= is not supported for jsonb", "assign the result of jsonb_set()"),
+          new Advice(
+              "near \"\\['[^;]*\": syntax error",
+              "write no blank before a subscript, and change JSONB with jsonb_set()"),
+          new Advice("unknown database ", "there is no such schema"));
 
   private MissingFeatures() {}
 
@@ -121,14 +163,40 @@ public final class MissingFeatures {
     }
     for (Advice advice : ERRORS) {
       if (error.message().matches(advice.pattern() + "[^;]*")) {
-        String message = error.message() + "; " + advice.message();
-        return new StatementException(
-            new SqlError(error.sqlState(), error.vendorCode(), message),
-            failure.probe(),
-            failure.place());
+        return withAdvice(failure, advice.message());
       }
     }
-    return failure;
+    String syntax = unparsed ? missingSyntaxIn(Words.of(sql)) : null;
+    return syntax == null || error.message().contains(syntax)
+        ? failure
+        : withAdvice(failure, syntax);
+  }
+
+  /** Advice keeps the SQLSTATE, so that a routine with such a statement can still be defined. */
+  private static StatementException withAdvice(StatementException failure, String advice) {
+    SqlError error = failure.error();
+    return new StatementException(
+        new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice),
+        failure.probe(),
+        failure.place());
+  }
+
+  private static String missingSyntaxIn(Words words) {
+    for (Feature feature : SYNTAX_ERRORS) {
+      if (feature.isIn().test(words)) {
+        return feature.message();
+      }
+    }
+    for (int i = 1; i < words.size(); i++) {
+      if (words.isSymbol(i, '(') && XML_SYNTAX.matcher(words.unquoted(i - 1)).matches()) {
+        return XML;
+      } else if (words.isSymbol(i, '.') && words.isSymbol(i - 1, ')')) {
+        return "fields of composite values are not supported; use several columns, or JSONB";
+      } else if (words.are(i - 1, "VARIADIC") && words.are(i, "ARRAY")) {
+        return "VARIADIC is not supported; pass the elements as arguments";
+      }
+    }
+    return null;
   }
 
   private static Predicate<Words> defines(String kind) {
@@ -172,15 +240,7 @@ public final class MissingFeatures {
 
   private static String featureAt(Words words, int index) {
     boolean call = words.isSymbol(index + 1, '(');
-    if (words.isOneOf(0, "CREATE", "ALTER")
-        && words.are(index, "EXCLUDE")
-        && (call || words.are(index + 1, "USING"))) {
-      return "exclusion constraints are not supported; use a unique index, or a trigger that raises"
-          + " an error";
-    } else if (call
-        && index > 0
-        && words.are(index, "OVERLAPS")
-        && words.isSymbol(index - 1, ')')) {
+    if (call && index > 0 && words.are(index, "OVERLAPS") && words.isSymbol(index - 1, ')')) {
       return "OVERLAPS is not supported; use start1 < end2 AND start2 < end1";
     } else if (call && words.are(index, "OPERATOR") && words.are(index + 2, "PG_CATALOG")) {
       return "OPERATOR(…) is not supported here; write the operator alone";

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -13,9 +14,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Translates CREATE SCHEMA and DROP SCHEMA, which give the only schema a {@linkplain SchemaNameView
- * second name} and take it away. Both need an empty database: nothing tells which name an object
- * was created under, so a tool that empties "its" schema would remove those of others too.
+ * Translates CREATE SCHEMA and DROP SCHEMA for a client without real schemas. They give public a
+ * {@linkplain SchemaNameView second name} and take it away. Both need an empty database: nothing
+ * tells which name an object was created under, so a tool that empties "its" schema would remove
+ * those of others too.
  */
 record SchemaNaming(Catalog catalog) {
   /** The tables that migration tools create before the first migration runs. */
@@ -43,22 +45,25 @@ record SchemaNaming(Catalog catalog) {
     }
     return new Hints(
         SchemaNameView.sql(name),
-        List.of("the schema " + name + " is another name for public: a database has one schema"));
+        List.of(
+            "the schema "
+                + name
+                + " is another name for public; a real schema needs dialect=postgresql15"));
   }
 
   private static StatementException further(String name, String obstacle) {
     return Refusal.unsupported(
-        "further schemas are not supported, and %s; use that schema, or give %s a database of its own with CREATE DATABASE"
+        "further schemas are not supported on this connection, and %s; to create %s, connect with dialect=postgresql15 or realSchemas=true"
             .formatted(obstacle, name));
   }
 
   Hints drop(Utility.DropSchema drop) throws StatementException, SQLException {
-    String name = drop.name();
+    String name = drop.names().get(0);
     if (!catalog.isThisSchema(name)) {
       if (!drop.ifExists()) {
         throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + name);
       }
-      return Hints.skip("nothing is dropped: the only schema is " + catalog.schemaName());
+      return Hints.skip("nothing is dropped: there is no schema " + name);
     } else if (!isSecondName(name)) {
       throw Refusal.unsupported(
           "the schema public cannot be dropped; drop its tables, or the database");
@@ -84,8 +89,9 @@ record SchemaNaming(Catalog catalog) {
   private String firstObject() throws SQLException {
     return catalog.tableNames().stream()
         .filter(name -> !name.startsWith("sqlite_") && !name.equals(SchemaNameView.NAME))
+        .filter(name -> !name.startsWith(CollationView.PREFIX))
         .filter(name -> !HISTORY.contains(SqlNames.lower(name)))
-        .map(name -> name.replaceFirst("^lockstep_(type|routine)_", "the $1 "))
+        .map(name -> name.replaceFirst("^lockstep_(type|routine|schema)_", "the $1 "))
         .sorted()
         .findFirst()
         .orElse(null);

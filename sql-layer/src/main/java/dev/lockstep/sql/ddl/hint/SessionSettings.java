@@ -1,6 +1,8 @@
 package dev.lockstep.sql.ddl.hint;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.SettingFunction;
@@ -36,14 +38,14 @@ final class SessionSettings {
 
   private static final Map<String, Fixed> FIXED =
       Map.of(
-          "search_path",
-              new Fixed("", "the only schema is public, unless CREATE SCHEMA has named it"),
+          "search_path", new Fixed("", "name public, or connect with dialect=postgresql15"),
           "timezone",
               new Fixed(
                   "(etc/)?(utc|gmt)|\\+?0+(:00)?|local", "times are in UTC, so use AT TIME ZONE"),
           "client_encoding", new Fixed("utf-?8|unicode", "texts are always Unicode"),
           "standard_conforming_strings", new Fixed(ON, "write E'…' for a text with escapes"),
-          "datestyle", new Fixed("iso(, ?(mdy|ymd))?", "use to_char and to_date"),
+          "datestyle",
+              new Fixed("iso(, ?(mdy|ymd|us))?|(mdy|us)(, ?iso)?", "use to_char and to_date"),
           "bytea_output", new Fixed("hex", "use encode"),
           "extra_float_digits", new Fixed("[123]", "use round"),
           "default_with_oids", new Fixed(OFF, "use an identity column"),
@@ -55,6 +57,9 @@ final class SessionSettings {
 
   static Hints translate(Utility.Setting setting, Catalog catalog) throws StatementException {
     refuseIfOfTheDriver(setting.name(), catalog);
+    if (setting.name().equals(SearchPath.SETTING)) {
+      refuseRealSchemas(setting.value(), catalog);
+    }
     boolean namesSchema =
         setting.name().equals("search_path")
             && Arrays.stream(setting.value().split(",", -1))
@@ -65,6 +70,17 @@ final class SessionSettings {
         List.of(warning(setting.name(), namesSchema ? "default" : setting.value())));
   }
 
+  /** Only the driver can change the path, and ignoring it would give names another meaning. */
+  private static void refuseRealSchemas(String path, Catalog catalog) throws StatementException {
+    for (String schema : catalog.namespace().under(SearchPath.parse(path, null).names()).path()) {
+      if (!schema.equals(Schema.PUBLIC)) {
+        throw Refusal.unsupported(
+            "a search_path with the schema %s needs dialect=postgresql15, or realSchemas=true"
+                .formatted(schema));
+      }
+    }
+  }
+
   static Hints reset(String name, Catalog catalog) throws StatementException {
     refuseIfOfTheDriver(name, catalog);
     return Hints.skip("RESET is ignored: the setting has its default");
@@ -72,7 +88,9 @@ final class SessionSettings {
 
   /** A node cannot change what the driver keeps, and skipping the change would alter results. */
   private static void refuseIfOfTheDriver(String name, Catalog catalog) throws StatementException {
-    if (name.contains(".") || (catalog.dialect().isPostgresql() && name.matches("timezone|all"))) {
+    if (name.contains(".")
+        || (catalog.options().realSchemas() && name.equals(SearchPath.SETTING))
+        || (catalog.dialect().isPostgresql() && name.matches("timezone|all"))) {
       throw Refusal.unsupported(
           "the setting "
               + name

@@ -16,9 +16,7 @@ import java.util.Set;
 /** Skips, simplifies or refuses the {@link Utility} statement with this text. */
 record Utilities(String sql, Catalog catalog) {
 
-  static final String LOCK =
-      "LOCK TABLE is ignored: transactions are serializable, and one that conflicts fails with"
-          + " 40001";
+  static final String LOCK = "LOCK TABLE is ignored: a transaction that conflicts fails with 40001";
 
   /** The extensions that add no unknown type, so that whatever is missing fails when it is used. */
   private static final Set<String> EXTENSIONS =
@@ -50,12 +48,18 @@ record Utilities(String sql, Catalog catalog) {
       return new SchemaNaming(catalog).create(create);
     } else if (utility instanceof Utility.DropSchema drop) {
       return new SchemaNaming(catalog).drop(drop);
+    } else if (utility instanceof Utility.CreateCollation create) {
+      return new CollationChanges(catalog).create(create);
+    } else if (utility instanceof Utility.DropCollation drop) {
+      return new CollationChanges(catalog).drop(drop);
+    } else if (utility instanceof Utility.DefaultCollation set) {
+      return new CollationChanges(catalog).setDefault(set.name());
     } else if (utility instanceof Utility.DropAbsent drop) {
       return Hints.skip("nothing is dropped: Lockstep has no " + drop.kind());
     } else if (utility instanceof Utility.DropTrigger drop) {
       return dropTrigger(drop);
     } else if (utility instanceof Utility.CommentOnRelation comment) {
-      return skipIf(isImplicit(comment.name()), warning(Utility.Plain.COMMENT));
+      return discardComment(comment.name());
     } else if (utility instanceof Utility.Lock lock) {
       requireRelations(lock.tables());
       return Hints.skip(LOCK);
@@ -89,9 +93,10 @@ record Utilities(String sql, Catalog catalog) {
     };
   }
 
-  /** A statement that is not skipped goes on to the later stages, which may refuse it. */
-  private Hints skipIf(boolean hasNoEffect, String warning) {
-    return hasNoEffect ? Hints.skip(warning) : new Hints(sql, List.of());
+  /** A statement that is not skipped goes on to the later stages, which refuse an unknown name. */
+  private Hints discardComment(ObjectName relation) {
+    String warning = warning(Utility.Plain.COMMENT);
+    return isImplicit(relation) ? Hints.skip(warning) : new Hints(sql, List.of(warning));
   }
 
   private static Hints createExtension(ObjectName extension) throws StatementException {

@@ -1,7 +1,10 @@
 package dev.lockstep.sql.ddl.mode;
 
+import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.FullRows;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.ddl.plan.TableDefinition;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.standard.StandardTranslator;
@@ -36,14 +39,14 @@ public final class ModeSwitch {
    */
   private static final int TESTS_PER_SCAN = 100;
 
-  private final Connection connection;
+  private final Catalog catalog;
   private final StandardTranslator translator;
   private final List<String> tests = new ArrayList<>();
   private final List<String> changes = new ArrayList<>();
 
   private ModeSwitch(Connection connection) throws SQLException {
-    this.connection = connection;
-    this.translator = StandardTranslator.forStored(SchemaReader.catalogOf(connection));
+    this.catalog = SchemaReader.catalogOf(connection);
+    this.translator = StandardTranslator.forStored(catalog);
   }
 
   /**
@@ -66,12 +69,14 @@ public final class ModeSwitch {
   }
 
   private List<String> plan() throws StatementException, SQLException {
-    List<StoredDefinition> triggers = StoredDefinition.ofTypes(connection, "trigger");
+    Schema schema = catalog.schema();
+    List<StoredDefinition> triggers = schema.stored("trigger");
     // Drop and recreate all triggers, even unchanged ones. Their firing order depends on their
     // creation order, which must be preserved.
     triggers.forEach(trigger -> changes.add(trigger.drop()));
-    List<StoredDefinition> definitions = new ArrayList<>(StoredDefinition.tables(connection));
-    definitions.addAll(StoredDefinition.ofTypes(connection, "index", "view"));
+    List<StoredDefinition> definitions = new ArrayList<>();
+    schema.objects(Kind.TABLE, Kind.SEQUENCE).forEach(table -> definitions.add(table.stored()));
+    definitions.addAll(schema.stored("index", "view"));
     definitions.removeIf(each -> each.type().equals("view") && Feed.isView(each.sql()));
     definitions.addAll(triggers);
     return plan(definitions);
@@ -127,7 +132,7 @@ public final class ModeSwitch {
       return;
     }
     TableDefinition present = new TableDefinition(stored.name(), stored.sql());
-    present.checkSyntax(table.sql(), SchemaReader.catalogOf(connection));
+    present.checkSyntax(table.sql(), catalog);
     changes.addAll(present.replacedBy(table.sql()));
     List<String> reports = reports(stored.name(), table);
     for (int first = 0; first < reports.size(); first += TESTS_PER_SCAN) {

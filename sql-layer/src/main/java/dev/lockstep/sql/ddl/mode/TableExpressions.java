@@ -63,7 +63,7 @@ final class TableExpressions {
       columns.add(
           new CatalogTable.Column(
               column.name(),
-              known.equals(ColumnType.ANY) ? declaration : known.sql(),
+              known.equals(ColumnType.ANY) ? declaration : known.storedName(),
               key != null,
               isRowid,
               false,

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.mode;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.catalog.FullRows;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.ddl.plan.ColumnTyping;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
+import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -24,6 +26,7 @@ import dev.lockstep.sql.type.Site.Destination;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Rewrites the definitions of tables for the standard mode, and guards what relies on their types.
@@ -83,6 +86,7 @@ public final class TypedDefinitions implements ColumnTyping {
       Definition.CreateTableAs table,
       String query,
       List<ColumnType> types,
+      Map<Integer, Collation> collations,
       StatementTypes described)
       throws StatementException, SQLException {
     ObjectName name = table.head().name();
@@ -92,12 +96,16 @@ public final class TypedDefinitions implements ColumnTyping {
     } catch (InvalidStatementException e) {
       throw Refusal.of(e.sqlState(), e.getMessage());
     }
+    if (table.columns().size() > labels.size()) {
+      throw Refusal.of(Refusal.SYNTAX, "CREATE TABLE … AS names more columns than its query has");
+    }
     boolean isTyped = types.size() == labels.size();
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
       ColumnType type = isTyped ? types.get(i) : ColumnType.ANY;
       String label = labels.get(i);
-      String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.sql();
+      type = catalog.dialect().isInUpgrade() ? type : type.widened();
+      String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.storedName();
       if (isTyped && described.hasLabels()) {
         label = described.columns().get(i).label();
         declaration =
@@ -107,6 +115,12 @@ public final class TypedDefinitions implements ColumnTyping {
               default -> declaration;
             };
       }
+      Collation collation =
+          isTyped && type.kind() == ColumnType.Kind.TEXT ? collations.get(i) : null;
+      if (collation != null && !collation.equals(catalog.collations().ofDatabase())) {
+        declaration += " " + Collations.storedClause(collation);
+      }
+      label = i < table.columns().size() ? table.columns().get(i) : label;
       columns.add(SqlNames.quoted(label) + declaration);
     }
     return List.of(

@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -139,7 +140,7 @@ final class TypedTable {
     String original = edited.original(expression);
     TranslatedExpression unconverted = expressions.value(text.sql(), expression, null);
     TranslatedExpression value = expressions.value(text.sql(), expression, column);
-    if (!stored && value.callsNodeFunctions()) {
+    if (!stored && value.callsNodeFunctions() && !readsWideColumn(original)) {
       if (unconverted.callsNodeFunctions()) {
         throw Refusal.unsupported(
             "in the standard mode, the generated column "
@@ -158,6 +159,13 @@ final class TypedTable {
       changedGeneratedColumns.add(column);
     }
     edited.replace(expression, value.sql());
+  }
+
+  /** Only Lockstep's functions can compute with a long decimal. */
+  private boolean readsWideColumn(String expression) {
+    return withPlainNames(Words.of(expression)).stream()
+        .map(catalogTable::column)
+        .anyMatch(column -> column != null && StoredTypeName.isWide(column.declaration()));
   }
 
   /** Whether two SQL expressions have the same tokens, ignoring the quotes around identifiers. */

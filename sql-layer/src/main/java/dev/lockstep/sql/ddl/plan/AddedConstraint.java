@@ -10,8 +10,10 @@ import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -48,7 +50,7 @@ final class AddedConstraint {
       TableDefinition present = TableDefinition.of(catalog, table.name());
       String changed = present.edit().withConstraint(text.of(added.span()));
       if (catalog.convertsValues()) {
-        changed = KeyDefault.honoured(TableModel.of(changed), false);
+        changed = KeyDefault.honoured(TableModel.of(changed));
       }
       return new TableRebuild(present, changed, catalog, typing).requireKeyValues().statements();
     }
@@ -96,11 +98,17 @@ final class AddedConstraint {
     return statements;
   }
 
+  /** Returns the constraint's name as that of an index in the table's schema. */
+  private String indexName() {
+    String stored = QualifiedName.beside(table.name(), added.name());
+    return stored.equals(added.name()) ? text.of(text.tokenBefore(rule)) : SqlNames.quoted(stored);
+  }
+
   private String unique(Constraint.Unique key) throws SQLException {
     String name =
         added.name() == null
             ? NewIndex.unusedName(table, key.sortKeys(), "key", catalog)
-            : text.of(text.tokenBefore(rule));
+            : indexName();
     EditedText requoted = new EditedText(text.sql());
     for (Expression sortKey : key.sortKeys()) {
       // SQLite would take an unknown name in double quotes for a text.

@@ -49,7 +49,7 @@ final class ChangedDefault {
     present.checkSyntax(changed, catalog);
     boolean standard = catalog.convertsValues();
     if (standard && column.equals(table.rowidAlias())) {
-      String ordinary = KeyDefault.honoured(TableModel.of(untyped), true);
+      String ordinary = KeyDefault.honouredForRowid(TableModel.of(untyped), catalog);
       if (!ordinary.equals(untyped)) {
         return new TableRebuild(present, ordinary, catalog, typing).statements();
       }

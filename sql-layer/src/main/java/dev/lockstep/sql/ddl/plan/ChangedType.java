@@ -1,13 +1,17 @@
 package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
+import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
@@ -44,21 +48,26 @@ final class ChangedType {
   /** Returns the equivalent SQLite statements. */
   List<String> translate(SourceText text, Alteration.SetType set, ExpressionTranslator expressions)
       throws UntranslatableException, SQLException {
-    // The only constraints that get here are words of the type to SQLite, such as AUTO_INCREMENT.
+    // Besides COLLATE, only words of the type to SQLite get here, such as AUTO_INCREMENT.
     String declaration =
         text.of(
             set.constraints().stream()
+                .filter(each -> !(each.rule() instanceof Constraint.Collation))
                 .map(Constraint::span)
                 .reduce(set.type().span(), Span::through));
     ColumnType type = ColumnType.ofColumn(declaration, true);
     boolean wasRowid = column.name().equals(table.rowidAlias());
-    // When an INTEGER PRIMARY KEY is changed to another integer type, keep its declaration. It
-    // already has 64 bits, and SQLite generates its values only if the type name is exactly
-    // INTEGER.
     String changed =
-        wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
+        wasRowid && staysRowid(type)
+            ? present.sql()
+            : withType(
+                set.collation() == null
+                    ? declaration
+                    : declaration
+                        + " "
+                        + Collations.storedClause(Collations.builtIn(set.collation())));
     if (catalog.convertsValues() && table.rowidAlias() == null) {
-      changed = KeyDefault.honoured(TableModel.of(changed), false);
+      changed = KeyDefault.honoured(TableModel.of(changed));
     }
     boolean shifts =
         followsSessionZone(type) && type.variant() != ColumnType.of(column.type().text()).variant();
@@ -86,6 +95,19 @@ final class ChangedType {
     return rebuild(changed, stored, using, isRowid);
   }
 
+  /**
+   * Whether an INTEGER PRIMARY KEY keeps its declaration under a new type. It already has 64 bits,
+   * and SQLite generates its values only if the type name is exactly INTEGER. A client of 0.4.0 may
+   * rely on that even for a key that is not serial.
+   */
+  private boolean staysRowid(ColumnType type) {
+    return type.kind() == ColumnType.Kind.INTEGER
+        && (type.equals(ColumnType.INTEGER)
+            || table.hasAutoincrement()
+            || !catalog.convertsValues()
+            || catalog.options().mayBeOfReleasedUrl());
+  }
+
   private List<String> rebuild(String changed, ColumnType type, String using, boolean isRowid)
       throws UntranslatableException, SQLException {
     List<String> statements = new ArrayList<>();
@@ -105,18 +127,20 @@ final class ChangedType {
       // Cast to TEXT while the column still has its old type. A stored 1 must become 'true' for a
       // BOOLEAN, but '1.00' for a DECIMAL(10,2).
       value = "CAST(" + value + " AS TEXT)";
-    } else if (type.custom() != null || followsSessionZone(type)) {
+    } else if (type.custom() != null || followsSessionZone(type) || hasLongDecimals(type)) {
       value = "CAST(" + value + " AS " + type.sql() + ")";
     }
     value = typing.expression(present.name(), value);
     String converted =
         type.custom() != null
             ? value
-            : "lockstep_as(%s, %s, %s)"
-                .formatted(
-                    value,
-                    Words.string(type.sql()),
-                    Words.string(present.name() + "." + column.name()));
+            : type.isWide()
+                ? Coercion.call(value, type, Use.ASSIGN, present.name() + "." + column.name())
+                : "lockstep_as(%s, %s, %s)"
+                    .formatted(
+                        value,
+                        Words.string(type.sql()),
+                        Words.string(present.name() + "." + column.name()));
     if (type.kind() == ColumnType.Kind.ANY && hasNumericAffinity(TableModel.of(changed))) {
       converted = keepingTexts(converted);
     }
@@ -126,6 +150,12 @@ final class ChangedType {
             .checkForeignKeysOf(column.name());
     statements.addAll((isRowid ? rebuild.requireKeyValues() : rebuild).statements());
     return statements;
+  }
+
+  /** Whether the old or the new values may be long decimals, which only a cast converts. */
+  private boolean hasLongDecimals(ColumnType type) {
+    return type.isWide()
+        || (SqlType.of(type).isNumber() && StoredTypeName.isWide(column.type().text()));
   }
 
   private boolean followsSessionZone(ColumnType type) {
@@ -171,7 +201,11 @@ final class ChangedType {
   }
 
   private String withType(String declaration) throws InvalidStatementException, SQLException {
-    String changed = new TableEditor(table).withType(column.name(), declaration);
+    TableModel plain =
+        catalog.convertsValues()
+            ? TableModel.of(new TableEditor(table).withoutOrder(column.name()))
+            : table;
+    String changed = new TableEditor(plain).withType(column.name(), declaration);
     present.checkSyntax(changed, catalog);
     return changed;
   }

@@ -7,6 +7,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EqualNulls;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SourceText;
@@ -111,8 +112,11 @@ public final class DefinitionPlanner {
     if (standard && simpler.equals(sql)) {
       simpler =
           tree instanceof Definition.CreateTable table
-              ? KeyDefault.honoured(new TableModel(text, table), false)
+              ? KeyDefault.honoured(new TableModel(text, table))
               : NotValid.marked(text, tree);
+    }
+    if (standard && simpler.equals(sql)) {
+      simpler = EqualNulls.withOneStored(text, tree);
     }
     boolean definesTable =
         tree instanceof Definition.CreateTable

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.Exclusions;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -56,10 +58,13 @@ final class DroppedConstraint {
     if (declared != null) {
       return drop(declared);
     }
-    List<String> indexed = catalog.uniqueIndexes(present.name()).get(name);
+    String index = QualifiedName.beside(present.name(), name);
+    List<String> indexed = catalog.uniqueIndexes(present.name()).get(index);
     if (indexed != null) {
       requireUnreferenced(indexed, false);
-      return new Plan.Script(List.of("DROP INDEX " + Words.name(name)));
+    }
+    if (indexed != null || Exclusions.isOn(present.name(), index, catalog)) {
+      return new Plan.Script(List.of("DROP INDEX " + Words.name(index)));
     }
     Clause unnamed = catalog.convertsValues() ? generated(name, ifExists) : table.unnamedKey(name);
     if (unnamed != null) {

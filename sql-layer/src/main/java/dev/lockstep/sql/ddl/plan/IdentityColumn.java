@@ -67,7 +67,8 @@ public final class IdentityColumn {
     Definition.Column other =
         catalog.convertsValues()
             ? numbered.stream()
-                .filter(each -> !suitsCounter(table, each, numbered.size() == 1))
+                .filter(
+                    each -> !suitsCounter(table, each, numbered.size() == 1 && impliesKey(catalog)))
                 .findFirst()
                 .orElse(null)
             : null;
@@ -93,7 +94,7 @@ public final class IdentityColumn {
     boolean becomesKey =
         table.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()
             && numbered.size() == 1
-            && suitsCounter(table, numbered.get(0), true)
+            && suitsCounter(table, numbered.get(0), impliesKey(catalog))
             && !catalog.isUsed(table.name());
     return becomesKey
         ? List.of(
@@ -121,11 +122,18 @@ public final class IdentityColumn {
     return SERIAL_TYPES.contains(SqlNames.upper(text.of(text.firstToken(type.span()))));
   }
 
-  private static boolean suitsCounter(TableModel table, Definition.Column column, boolean isAlone) {
+  /** Whether a lone serial column becomes the key, as programs for 0.4.0 may expect. */
+  private static boolean impliesKey(Catalog catalog) {
+    return catalog.options().mayBeOfReleasedUrl();
+  }
+
+  private static boolean suitsCounter(
+      TableModel table, Definition.Column column, boolean mayBecomeKey) {
     List<Clause> keys = table.clauses(TableModel.Kind.PRIMARY_KEY);
     return (keys.isEmpty()
-            ? isAlone
+            ? mayBecomeKey
             : keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name()))
+        && !SequenceOptions.setEnd(identityOf(column).options())
         && identityOf(column).options().stream()
             .noneMatch(
                 option ->
@@ -217,7 +225,7 @@ public final class IdentityColumn {
     }
     declare(
         counterNote(catalog)
-            + options.note(catalog)
+            + (catalog.convertsValues() ? SequenceNotes.starting(options.start()) : "")
             + (key == null ? "INTEGER PRIMARY KEY AUTOINCREMENT" : "INTEGER"));
     if (key != null && !table.hasAutoincrement()) {
       List<Expression> sortKeys = ((Constraint.PrimaryKey) key.rule()).sortKeys();

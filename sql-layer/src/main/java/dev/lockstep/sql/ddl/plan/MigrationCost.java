@@ -48,12 +48,14 @@ public enum MigrationCost {
           : NONE;
     } else if (tree instanceof StatementTree.Update update) {
       return hasUserRows(update.target().table()) ? REWRITE : NONE;
+    } else if (tree instanceof StatementTree.Delete delete && delete.where() == null) {
+      return hasUserRows(delete.target().table()) ? REWRITE : NONE;
     } else if (tree instanceof StatementTree.Insert insert && insert.rows() != null) {
       return sql.startsWith(TableRebuild.COPY) ? COPY : of(insert.rows());
     } else if (tree instanceof StatementTree.Read read) {
       return of(read.query());
     } else if (tree instanceof Definition.CreateTableAs table) {
-      return of(table.query());
+      return table.withData() ? of(table.query()) : NONE;
     }
     return tree instanceof Definition.CreateIndex || sql.startsWith("REINDEX") ? READ : NONE;
   }

@@ -8,6 +8,7 @@ import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,9 @@ final class RenamedConstraint {
     declared.put(renamed, rename.newName());
     Clause namesake = names.find(rename.newName());
     if ((namesake != null && !namesake.equals(renamed))
-        || catalog.uniqueIndexes(present.name()).containsKey(rename.newName())) {
+        || catalog
+            .uniqueIndexes(present.name())
+            .containsKey(QualifiedName.beside(present.name(), rename.newName()))) {
       throw new InvalidStatementException(
           SqlState.DUPLICATE_OBJECT.code(),
           "table %s already has a constraint %s".formatted(present.name(), rename.newName()));

@@ -5,15 +5,17 @@ import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.value.TypeCheck;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Builds the statements that fail if a table's present rows violate one of its constraints. */
-record RowChecks(TableModel table, Catalog catalog) {
+public record RowChecks(TableModel table, Catalog catalog) {
   /** How many rows are checked. */
   enum Rows {
     NONE(" LIMIT 0"),
@@ -59,6 +61,20 @@ record RowChecks(TableModel table, Catalog catalog) {
               .formatted(table.name(), column));
     }
     return List.of();
+  }
+
+  /** Returns the statements for the user's checks, except those that are NOT VALID. */
+  public List<String> ofValidChecks() throws SQLException {
+    List<String> statements = new ArrayList<>();
+    for (Clause check : table.clauses()) {
+      String text = table.text(check.span());
+      if (check.rule() instanceof Constraint.Check
+          && !TypeCheck.isTypeCheck(text)
+          && !NotValid.isMarked(text)) {
+        statements.addAll(of(check, Rows.ALL));
+      }
+    }
+    return statements;
   }
 
   private List<String> failIf(String condition, Rows rows, SqlState state, String message) {

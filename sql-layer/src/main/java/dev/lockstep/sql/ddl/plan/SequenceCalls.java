@@ -3,8 +3,10 @@ package dev.lockstep.sql.ddl.plan;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceLimits;
 import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
@@ -137,7 +139,12 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
   }
 
   private void nextValue(Expression call) throws StatementException, SQLException {
-    Sequence counter = SequenceNames.counter(SequenceNames.takenBy(call, catalog), catalog);
+    String name = SequenceNames.takenBy(call, catalog);
+    if (name == null && call.operands().size() == 1 && catalog.schema().schemas().size() > 1) {
+      // Replicas would look a computed name up in public, whatever its schema or the path.
+      SequenceNames.requireConstant(call);
+    }
+    Sequence counter = SequenceNames.counter(name, catalog);
     if (counter == null || statement.tree() instanceof Definition) {
       return;
     } else if (isNewKey(call, counter)) {
@@ -242,12 +249,23 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
                 sequence.table(),
                 "coalesce((SELECT number - 1 + CAST(called AS INT) FROM lockstep_given), %s)"
                     .formatted(CounterUpdate.last(sequence.table())))
-            : "UPDATE %s SET next_val = coalesce((SELECT number + CAST(called AS INT) * increment_by FROM lockstep_given), next_val)"
-                .formatted(Words.name(sequence.name()));
+            : "UPDATE %s SET next_val = coalesce((SELECT %s + CAST(called AS INT) * increment_by FROM lockstep_given), next_val)"
+                .formatted(Words.name(sequence.name()), numberWithin(sequence.limits()));
     String result =
         "CAST(%s(%s, number, called) AS BIGINT)"
             .formatted(CurrentValueFunctions.SET, Words.string(sequence.key()));
     return "%s%s WHERE EXISTS (SELECT 1 FROM lockstep_given) RETURNING (SELECT %s FROM lockstep_given) AS %s"
         .formatted(with, write, result, label);
+  }
+
+  private static String numberWithin(SequenceLimits limits) {
+    String error =
+        TableDefinition.error(
+            SqlState.NUMERIC_VALUE_OUT_OF_RANGE.code(),
+            "setval: the value must be between %s and %s".formatted(limits.min(), limits.max()));
+    return limits.areEnforced()
+        ? "CASE WHEN number NOT BETWEEN %s AND %s THEN %s ELSE number END"
+            .formatted(limits.min(), limits.max(), error)
+        : "number";
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.ddl.plan;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceLimits;
 import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -51,8 +52,8 @@ public final class Sequences {
             .formatted(
                 ifNotExists ? "IF NOT EXISTS " : "",
                 sequence,
-                options.note(catalog) + SequenceUpdate.COLUMNS),
-        "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
+                options.notes(catalog) + SequenceUpdate.COLUMNS),
+        "INSERT INTO %s (%s, %s) SELECT %s, %s WHERE NOT EXISTS (SELECT 1 FROM %s)"
             .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
   }
 
@@ -117,20 +118,61 @@ public final class Sequences {
         others.add(option);
       }
     }
-    long step = SequenceOptions.of(others, catalog).increment();
-    if (sequence.isCounter()
-        || others.stream().noneMatch(option -> option.kind() == SequenceOption.Kind.INCREMENT)) {
+    SequenceOptions changed = SequenceOptions.of(others, sequence, catalog);
+    SequenceLimits limits = changed.limits();
+    if (next != null) {
+      SequenceOptions.requireWithin(limits, "RESTART", next);
+    }
+    boolean hasStep = SequenceOptions.has(others, SequenceOption.Kind.INCREMENT);
+    if (sequence.isCounter() || !(hasStep || limits.areEnforced())) {
       return next == null
           ? AlterConditions.nothing(sequence.isCounter() ? sequence.table() : sequence.name())
           : restart(sequence, table, next);
     }
+    String step = hasStep ? Long.toString(changed.increment()) : INCREMENT;
     // A longer step counts from the last value, because Hibernate uses the numbers below a value.
     // A shorter one does not, because the next value may come from a RESTART.
     String moved =
         "iif(next_val <> %1$s AND %2$s / increment_by > 0, next_val - increment_by + %2$s, next_val)"
             .formatted(sequence.start(), step);
+    String value =
+        next != null ? next.toString() : limits.areEnforced() ? within(limits, moved, step) : moved;
     return "UPDATE %s SET %s = %s, %s = %s"
-        .formatted(table, NEXT, next == null ? moved : next, INCREMENT, step);
+        .formatted(
+            table,
+            NEXT,
+            value,
+            INCREMENT,
+            hasStep || !limits.areEnforced() ? step : stepFor(limits));
+  }
+
+  /** Returns SQL for the next value under new limits, which fails if the last one is outside. */
+  private static String within(SequenceLimits limits, String next, String step) {
+    String error =
+        TableDefinition.error(
+            SqlState.INVALID_PARAMETER_VALUE.code(),
+            "the sequence's value must be between %s and %s; add RESTART WITH"
+                .formatted(limits.min(), limits.max()));
+    return ("CASE WHEN %1$s BETWEEN %2$s AND %3$s THEN %1$s"
+            + " WHEN %4$s AND %1$s - %5$s BETWEEN %2$s AND %3$s THEN %6$s ELSE %7$s END")
+        .formatted(
+            next,
+            limits.min(),
+            limits.max(),
+            limits.isBeyondEnd(next),
+            "(" + step + ")",
+            limits.cycles() ? limits.first() : next,
+            error);
+  }
+
+  /** A sequence from before format 6 has not recorded its direction, so the row must confirm it. */
+  private static String stepFor(SequenceLimits limits) {
+    String error =
+        TableDefinition.error(
+            SqlState.NOT_SUPPORTED.code(),
+            "to give this sequence limits, also repeat INCREMENT BY");
+    return "iif(increment_by %s 0, increment_by, %s)"
+        .formatted(limits.descends() ? "<" : ">", error);
   }
 
   private static String restart(Sequence sequence, String table, long next) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.plan;
 
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
@@ -121,10 +122,13 @@ final class UnsupportedClauses extends TreeWalker<UntranslatableException> {
 
   private void afterType(List<Constraint> constraints) throws UntranslatableException {
     for (Constraint constraint : constraints) {
-      refuseIf(
-          constraint.rule() instanceof Constraint.Collation,
-          "COLLATE after TYPE; rebuild the table");
-      if (!IdentityColumn.isTypeWord(text, constraint)) {
+      if (constraint.rule() instanceof Constraint.Collation collation) {
+        // Only the stored clauses leave the equality of values as it is, on which keys rely.
+        refuseIf(
+            Collations.isOfSqlite(collation.name())
+                || !constraint.span().in(text.sql()).endsWith(" BINARY"),
+            "COLLATE after TYPE; rebuild the table");
+      } else if (!IdentityColumn.isTypeWord(text, constraint)) {
         throw new InvalidStatementException(
             Refusal.SYNTAX,
             "more than a type after TYPE; use SET NOT NULL, SET DEFAULT or ADD CONSTRAINT");

@@ -45,6 +45,11 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
       throw refusal("CREATE DOMAIN", USE_CHECK);
     } else if (tree instanceof Definition.ChangeType) {
       throw refusal("changing a type or cast", USE_CHECK);
+    } else if (tree instanceof Definition.CreateMaterializedView
+        || tree instanceof Definition.Refresh
+        || (tree instanceof Definition.Drop drop
+            && drop.kind() == Definition.ObjectKind.MATERIALIZED_VIEW)) {
+      throw refusal("a materialized view", "use the standard mode");
     } else if (tree instanceof Definition.RenameSequence) {
       throw refusal("ALTER SEQUENCE ... RENAME", "use ALTER TABLE");
     } else if (tree instanceof Definition.CreateTable table) {

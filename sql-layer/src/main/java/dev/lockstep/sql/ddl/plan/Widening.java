@@ -26,6 +26,7 @@ public final class Widening {
     boolean has64Bits = table.isStrict() || column.name().equals(table.rowidAlias());
     ColumnType to = ColumnType.ofColumn(set.type().text(), has64Bits);
     return set.constraints().isEmpty()
+        && table.orderOf(column.name()) == null
         && table.clause(Kind.GENERATED, column.name()) == null
         && (set.using() == null
             || onlyCasts(set.using().ungrouped(), column.name(), ColumnType.of(set.type().text())))
@@ -37,7 +38,7 @@ public final class Widening {
     return switch (using.form()) {
       case COLUMN -> SqlNames.same(column, using.name());
       case CAST, POSTFIX_CAST ->
-          ColumnType.of(using.name()).equals(type)
+          ColumnType.of(using.name()).equals(type.narrowed())
               && onlyCasts(using.operand(0).ungrouped(), column, type);
       default -> false;
     };
@@ -57,7 +58,8 @@ public final class Widening {
           case DECIMAL ->
               hasRoom
                   && (to.scale() == from.scale()
-                      || (from.hasWholeUnits() && to.equals(ColumnType.NUMERIC)));
+                      || ((from.hasWholeUnits() || to.isWide())
+                          && to.narrowed().equals(ColumnType.NUMERIC)));
           case TIME, TIMESTAMP -> to.scale() >= from.scale();
           case ANY -> false;
           default -> from.equals(to);

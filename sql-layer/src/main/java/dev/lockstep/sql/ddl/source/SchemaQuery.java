@@ -1,11 +1,14 @@
 package dev.lockstep.sql.ddl.source;
 
+import dev.lockstep.sql.catalog.StoredCatalog;
+import dev.lockstep.sql.legacy.ReleasedPlugIns;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.ResultColumns;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
-import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -23,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -42,22 +44,6 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
       List.of(
           "(SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = t.name)",
           "(SELECT s.sql FROM sqlite_schema s WHERE s.type = 'index' AND s.name = i.name)");
-
-  /** The query with which a read replica of 0.2.0 to 0.4.0 learns which tables to copy. */
-  private static final Pattern OF_RELEASED_REPLICAS =
-      Pattern.compile(
-          "SELECT type, name, tbl_name, sql FROM sqlite_schema( AS stored_schema)?"
-              + Pattern.quote(
-                  " WHERE name NOT GLOB 'sqlite_*' AND type IN ('table', 'index', 'trigger') ORDER"
-                      + " BY rowid"));
-
-  /**
-   * Such a replica would compare the values of a newer type as texts. It does not learn of their
-   * tables, and so leaves their queries to the nodes.
-   */
-  private static final String WITHOUT_NEWER_TYPES =
-      " AND tbl_name NOT IN (SELECT tbl_name FROM sqlite_schema WHERE type IN ('table', 'index') AND instr(sql, '%s')) ORDER BY"
-          .formatted(StoredTypeName.DEFINED_PREFIX);
 
   /** Unlike {@code coalesce}, this subquery keeps the column's declared type and affinity. */
   private static final String TEXT =
@@ -90,8 +76,14 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
   public static AnalyzedStatement redirect(AnalyzedStatement statement, Connection database)
       throws SQLException {
     String sql = statement.sql();
-    if (OF_RELEASED_REPLICAS.matcher(sql).matches()) {
-      return statement.withSql(sql.replace(" ORDER BY", WITHOUT_NEWER_TYPES));
+    if (sql.equals(SchemaReader.CATALOG_QUERY) && ObjectTable.exists(database)) {
+      return statement.withSql(StoredCatalog.DEFINING_ROWS);
+    }
+    if (ReleasedReplicas.asksForTables(sql)) {
+      return statement.withSql(ReleasedReplicas.withoutNewerTables(sql));
+    }
+    if (statement.kind() == StatementKind.QUERY && ReleasedPlugIns.asksWhatToDrop(sql)) {
+      return redirect(statement.withSql(ReleasedPlugIns.withoutDefaultCollation(sql)), database);
     }
     if (statement.kind() != StatementKind.QUERY
         || statement.writes()

@@ -2,7 +2,9 @@ package dev.lockstep.sql.ddl.source;
 
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.ExclusionIndex;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.GinDefinition;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
@@ -37,7 +39,9 @@ public final class SqlTexts {
     return IntStream.range(1, words.size())
         .filter(i -> words.is(i, SqlToken.Type.WORD))
         .filter(i -> words.are(i - 1, "AS") || words.isSymbol(i + 1, '('))
-        .anyMatch(i -> SqlNames.lower(words.unquoted(i)).startsWith("lockstep_"));
+        .mapToObj(i -> SqlNames.lower(words.unquoted(i)))
+        .filter(name -> !name.equals(GinDefinition.KEY))
+        .anyMatch(name -> name.startsWith("lockstep_") && !ExclusionIndex.FUNCTIONS.contains(name));
   }
 
   /** Whether two texts differ only in their layout, and in the case and quotes of names. */

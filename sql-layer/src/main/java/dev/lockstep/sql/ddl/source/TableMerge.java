@@ -4,18 +4,23 @@ import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableEditor;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.catalog.TableModel.Clause;
+import dev.lockstep.sql.legacy.schema.SequenceNotes;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.syntax.text.SourceText;
+import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +29,12 @@ import java.util.stream.Stream;
  * and the ALTER give the spelling of declarations and expressions.
  */
 public final class TableMerge {
+  private static final Map<ColumnType, String> SERIAL_TYPES =
+      Map.of(
+          ColumnType.SMALLINT, "SMALLSERIAL",
+          ColumnType.INTEGER, "SERIAL",
+          ColumnType.BIGINT, "BIGSERIAL");
+
   private final WrittenTable before;
   private final TableText after;
   private final EditedText merged;
@@ -32,6 +43,9 @@ public final class TableMerge {
   private final Map<TableText.Place, String> newExpressions = new HashMap<>();
 
   private final Map<String, String> newDeclarations = new HashMap<>();
+
+  /** The ALTER's change of a type, or null. The stored form of a serial key does not show it. */
+  private Alteration.SetType newType;
 
   /**
    * Begins a merge.
@@ -50,6 +64,8 @@ public final class TableMerge {
       declare(add.column(), sql);
     } else if (action instanceof Alteration.Redefine redefine) {
       declare(redefine.definition(), sql);
+    } else if (action instanceof Alteration.SetType set) {
+      newType = set;
     } else if (action instanceof Alteration.AddConstraint add
         && add.constraint().rule() instanceof Constraint.Check check) {
       newExpressions.put(
@@ -97,7 +113,7 @@ public final class TableMerge {
 
   /** Gives a table's constraints the names of another's. Returns null unless they pair up. */
   private static String namedLike(TableText table, TableText other) {
-    TableModel model = new TableModel(new SourceText(table.sql()), table.tree());
+    TableModel model = modelOf(table);
     List<Clause> own = new ConstraintNames(model).constraints();
     List<Clause> named = new ConstraintNames(TableModel.of(other.sql())).constraints();
     if (!own.stream()
@@ -149,16 +165,88 @@ public final class TableMerge {
     }
     Definition.Column stored = before.stored.column(column.name());
     Definition.Column written = before.written.column(column.name());
-    if (stored == null || written == null || (!keepsKey && before.stored.isInKey(stored))) {
+    if (stored == null || written == null) {
+      return;
+    } else if (!keepsKey && before.stored.isInKey(stored)) {
+      if (hasCounter(before.stored) && isRowid(column)) {
+        restoreKeyType(column, written);
+      }
       return;
     }
     boolean hasNewDefault = newExpressions.containsKey(TableText.Place.ofDefault(column.name()));
     if (!hasNewDefault
+        && collationsOf(stored).equals(collationsOf(column))
         && SqlTexts.areAlike(declarationOf(stored, before.stored), declarationOf(column, after))) {
-      merged.replace(TableText.declaration(column), declarationOf(written, before.written));
+      merged.replace(TableText.declaration(column), withNewKeyType(written));
     } else if (stored.type().text().equals(column.type().text())) {
       merged.replace(column.type().span(), written.type().span().in(before.written.sql()));
     }
+  }
+
+  /** Keeps the range of a serial key whose clauses have changed. Its stored type does not tell. */
+  private void restoreKeyType(Definition.Column key, Definition.Column written) {
+    ColumnType type = hasCounter(before.written) ? ColumnType.BIGINT : typeOf(written.type());
+    if (!hasCounter(after)) {
+      merged.replace(key.type().span(), type.sql());
+    } else if (!hasCounter(before.written)) {
+      // As after any rename, only the stored form knows the name that the counter has kept.
+      Span name = new Span(key.span().start(), key.type().span().start());
+      merged.replace(name, SequenceNotes.withoutOwned(name.in(after.sql())));
+      merged.replace(
+          key.type().span(),
+          written.constraints().stream()
+              .filter(each -> each.rule() instanceof Constraint.Identity)
+              .map(identity -> type.sql() + " " + identity.span().in(before.written.sql()))
+              .findFirst()
+              .orElse(SERIAL_TYPES.get(type)));
+      SourceText text = new SourceText(after.sql());
+      Words words = Words.of(after.sql());
+      IntStream.range(0, words.size())
+          .filter(i -> words.are(i, "AUTOINCREMENT"))
+          .forEach(i -> merged.replace(text.withLeadingSpace(text.token(i)), ""));
+    }
+  }
+
+  /** Returns a written declaration, with the integer type that the ALTER gives to a serial key. */
+  private String withNewKeyType(Definition.Column written) {
+    if (newType == null
+        || !SqlNames.same(newType.column(), written.name())
+        || !isRowid(written)
+        || !hasCounter(after)
+        || hasCounter(before.written)) {
+      return declarationOf(written, before.written);
+    }
+    ColumnType type = typeOf(newType.type());
+    boolean isSerial = SqlNames.upper(written.type().text()).contains("SERIAL");
+    EditedText edited = new EditedText(before.written.sql());
+    edited.replace(written.type().span(), isSerial ? SERIAL_TYPES.get(type) : type.sql());
+    return edited.current(TableText.declaration(written));
+  }
+
+  /** Returns the integer type of a key. Any other name stands for the rowid's 64 bits. */
+  private static ColumnType typeOf(TypeName name) {
+    ColumnType type = ColumnType.of(name.text());
+    return SERIAL_TYPES.containsKey(type) ? type : ColumnType.BIGINT;
+  }
+
+  private boolean isRowid(Definition.Column column) {
+    return column.name().equals(modelOf(after).rowidAlias());
+  }
+
+  private static boolean hasCounter(TableText table) {
+    return modelOf(table).hasAutoincrement();
+  }
+
+  private static TableModel modelOf(TableText table) {
+    return new TableModel(new SourceText(table.sql()), table.tree());
+  }
+
+  /** The tokens do not tell the stored clauses of collations apart. */
+  private static List<Constraint.Rule> collationsOf(Definition.Column column) {
+    return column.constraints().stream()
+        .map(Constraint::rule)
+        .filter(Constraint.Collation.class::isInstance)
+        .toList();
   }
 
   /** Returns the tokens that declare the primary key and its columns. */

@@ -52,7 +52,7 @@ public final class TextChanges {
   private String find(StoredDefinition object, Schema before) {
     String text = recorded.get(object.sql());
     SchemaObject known = text == null ? before.object(object) : null;
-    return known == null || known.kind().storesItsText() ? text : known.writtenText();
+    return known == null || known.hasOwnText() ? text : known.writtenText();
   }
 
   /** Returns a number that grows whenever a text is recorded. */

@@ -10,7 +10,19 @@ import java.util.Map;
 /** Pairs the stored form of a table with its written text, expression by expression. */
 public final class WrittenTable {
   /** A check, default or generated column in both forms. The constraint is of the stored form. */
-  public record Computation(Constraint constraint, String stored, String written) {}
+  public record Computation(Constraint constraint, String stored, String written) {
+    /** False for a default that calls a function which did not exist when it was defined. */
+    public boolean isTranslated() {
+      return !SqlTexts.tokens(stored).stream()
+          .filter(Computation::isNoParenthesis)
+          .toList()
+          .equals(SqlTexts.tokens(written).stream().filter(Computation::isNoParenthesis).toList());
+    }
+
+    private static boolean isNoParenthesis(String token) {
+      return !token.equals("(") && !token.equals(")");
+    }
+  }
 
   public final TableText stored;
   public final TableText written;

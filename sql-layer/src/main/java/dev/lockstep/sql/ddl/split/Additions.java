@@ -7,9 +7,12 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Alteration;
+import dev.lockstep.sql.syntax.Clause.Flag;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EqualNulls;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -22,7 +25,9 @@ import java.util.stream.Collectors;
 /** The steps of {@code ALTER TABLE … ADD}. */
 public record Additions(SourceText text, TableModel table, Catalog catalog) {
   public List<Step> ofConstraint(Constraint added) throws StatementException, SQLException {
-    return named(added.span(), List.of(added));
+    return added.rule() instanceof Constraint.Exclusion rule
+        ? List.of(new ExclusionSteps(table, catalog).added(text.sql(), added, rule))
+        : named(added.span(), List.of(added));
   }
 
   /** Adds a column's key after the column, because SQLite cannot add both at once. */
@@ -45,7 +50,10 @@ public record Additions(SourceText text, TableModel table, Catalog catalog) {
 
   /** Returns the words of a plain key, or null for any other constraint. */
   private static String keyWords(Constraint constraint) {
-    if (!constraint.clauses().isEmpty()) {
+    if (constraint.rule() instanceof Constraint.Unique
+        && constraint.clauses().equals(List.of(Flag.NULLS_NOT_DISTINCT))) {
+      return "UNIQUE " + EqualNulls.CLAUSE;
+    } else if (!constraint.clauses().isEmpty()) {
       return null;
     }
     if (constraint.rule() instanceof Constraint.PrimaryKey key) {
@@ -88,12 +96,12 @@ public record Additions(SourceText text, TableModel table, Catalog catalog) {
           "%s is no unique index on plain columns and all rows of %s"
               .formatted(add.index(), table.name()));
     }
-    String name = Objects.requireNonNullElse(add.name(), add.index());
+    String name = Objects.requireNonNullElse(add.name(), QualifiedName.localPart(add.index()));
     return add.primary()
         ? List.of(
             Step.Drop.of(Definition.ObjectKind.INDEX, add.index()),
             add(name, "PRIMARY KEY " + list(columns)))
-        : List.of(new Step.RenameIndex(add.index(), name));
+        : List.of(new Step.RenameIndex(add.index(), QualifiedName.beside(table.name(), name)));
   }
 
   private Step add(String name, String rule) {

@@ -18,6 +18,7 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
@@ -108,10 +109,11 @@ public final class Drops {
       return List.of();
     }
     Clause key = new ConstraintNames(table).find(name);
+    String index = QualifiedName.beside(table.name(), name);
     if (key != null && isUniqueKey(key)) {
       dropUsersOfKey(table, key.columns(), key.kind() == Kind.PRIMARY_KEY);
-    } else if (catalog.uniqueIndexes(table.name()).containsKey(name)) {
-      dropUsersOfIndex(schema.find("index", name));
+    } else if (catalog.uniqueIndexes(table.name()).containsKey(index)) {
+      dropUsersOfIndex(schema.find("index", index));
     }
     if (!steps.isEmpty()) {
       dropConstraint(table, name);

@@ -17,14 +17,17 @@ import dev.lockstep.sql.syntax.Clause.LikeOption;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.EqualNulls;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -72,8 +75,11 @@ record LikeClause(
     return null;
   }
 
-  /** Returns the CREATE TABLE, followed by the statements that copy indexes. */
-  List<String> steps() throws StatementException, SQLException {
+  /**
+   * Returns the CREATE TABLE, followed by the statements that copy indexes, and checks of other
+   * time zones.
+   */
+  List<Step> steps() throws StatementException, SQLException {
     for (LikeOption option : options) {
       if (!PROPERTIES.contains(option.property())) {
         throw Refusal.of(Refusal.SYNTAX, "LIKE has no option " + option.property());
@@ -91,14 +97,21 @@ record LikeClause(
     for (Definition.Column column : written.columns()) {
       elements.add(column(written, column));
     }
-    elements.addAll(constraints(written));
-    List<String> steps =
-        new ArrayList<>(List.of(table.source().replace(span, String.join(", ", elements))));
+    if (includes("GENERATED")
+        && !schema.otherZonesIn(stored, Constraint.Generated.class).isEmpty()) {
+      throw Refusal.unsupported(
+          "a generated column of " + source + " was created in UTC; SET TIME ZONE 'UTC' first");
+    }
+    Map<Span, ZoneId> zones =
+        includes("CONSTRAINTS") ? schema.otherZonesIn(stored, Constraint.Check.class) : Map.of();
+    List<Step> steps = new ArrayList<>();
+    elements.addAll(constraints(written, zones, steps));
+    steps.add(0, new Step.Written(table.source().replace(span, String.join(", ", elements))));
     for (StoredDefinition index : schema.ofType("index")) {
       if (includes("INDEXES")
           && SqlNames.same(source, index.table())
           && !GeneratedNames.isCompanionIndex(index.name())) {
-        steps.add(index(schema.text(index)));
+        steps.add(new Step.InZone(index(schema.text(index)), schema.zoneOf(index)));
       }
     }
     return steps;
@@ -142,19 +155,34 @@ record LikeClause(
         || (rule instanceof Constraint.Identity && includes("IDENTITY"));
   }
 
-  /** Checks keep their names, keys get new ones, and foreign keys are never copied. */
-  private List<String> constraints(TableModel written) {
+  /**
+   * Checks keep their names, keys get new ones, and foreign keys are never copied.
+   *
+   * @param later receives the checks that have one of the zones, since a statement has only one
+   */
+  private List<String> constraints(TableModel written, Map<Span, ZoneId> zones, List<Step> later) {
     List<String> copied = new ArrayList<>();
     ConstraintNames names = new ConstraintNames(written);
     for (Clause clause : names.constraints()) {
       if (clause.rule() instanceof Constraint.Check check && includes("CONSTRAINTS")) {
-        copied.add(
+        String copy =
             TableEditor.named(
-                names.of(clause), "CHECK (" + OwnColumns.withoutQualifiers(check, written) + ")"));
+                names.of(clause), "CHECK (" + OwnColumns.withoutQualifiers(check, written) + ")");
+        ZoneId zone = zones.get(check.condition().span());
+        if (zone == null) {
+          copied.add(copy);
+        } else {
+          later.add(
+              new Step.InZone("ALTER TABLE " + Words.name(table.name()) + " ADD " + copy, zone));
+        }
       } else if (clause.kind() == Kind.PRIMARY_KEY && includes("INDEXES")) {
         copied.add("PRIMARY KEY " + Additions.list(clause.columns()));
       } else if (clause.kind() == Kind.UNIQUE && includes("INDEXES")) {
-        copied.add("UNIQUE " + Additions.list(clause.columns()));
+        copied.add(
+            "UNIQUE"
+                + EqualNulls.clauseOf(written.text(clause.span()))
+                + " "
+                + Additions.list(clause.columns()));
       }
     }
     return copied;

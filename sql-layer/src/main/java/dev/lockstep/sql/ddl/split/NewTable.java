@@ -9,6 +9,7 @@ import dev.lockstep.sql.catalog.TableModel.Clause;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
 import java.sql.SQLException;
@@ -24,11 +25,8 @@ public record NewTable(TableModel table, SchemaObjects schema) {
     if (like != null) {
       boolean doesNothing =
           table.tree().head().ifNotExists() && schema.catalog().isUsed(table.name());
-      List<String> statements = like.steps();
-      return statements.stream()
-          .limit(doesNothing ? 1 : statements.size())
-          .<Step>map(Step.Written::new)
-          .toList();
+      List<Step> steps = like.steps();
+      return doesNothing ? steps.subList(0, 1) : steps;
     }
     String respelled = withColumnsFirst();
     if (respelled.equals(table.sql())
@@ -36,7 +34,9 @@ public record NewTable(TableModel table, SchemaObjects schema) {
         && !table.name().startsWith(GeneratedNames.IMPORT_PREFIX)) {
       respelled = withUnusedNames(table, schema.catalog());
     }
-    return respelled.equals(table.sql()) ? List.of() : List.of(new Step.Written(respelled));
+    return respelled.equals(table.sql())
+        ? new ExclusionSteps(table, schema.catalog()).ofNewTable()
+        : List.of(new Step.Written(respelled));
   }
 
   /** Moves the table's constraints behind its last column, where SQLite expects them. */
@@ -68,8 +68,8 @@ public record NewTable(TableModel table, SchemaObjects schema) {
           constraint.name() == null
               && (numbered.containsValue(name)
                   || table.constraint(name) != null
-                  || catalog.isUsed(name)
-                  || catalog.tableWithConstraint(name) != null);
+                  || catalog.isUsed(QualifiedName.beside(table.name(), name))
+                  || catalog.tableWithConstraint(QualifiedName.beside(table.name(), name)) != null);
           attempt++) {
         name = names.generated(constraint, attempt);
       }

@@ -13,6 +13,7 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -23,7 +24,7 @@ import java.util.List;
  */
 public sealed interface Step {
 
-  /** Returns the text and the tree. Only a {@link Written} step has to be parsed for that. */
+  /** Returns the text and the tree. Only a text of a user has to be parsed for that. */
   ParsedStatement statement() throws StatementException;
 
   /** A statement that contains definitions or expressions as a user wrote them. */
@@ -31,6 +32,14 @@ public sealed interface Step {
     @Override
     public ParsedStatement statement() throws StatementException {
       return ParsedStatement.of(sql, Dialect.EXTENDED);
+    }
+  }
+
+  /** A copy of a check or an index, which keeps the time zone of its original. */
+  record InZone(String sql, ZoneId zone) implements Step {
+    @Override
+    public ParsedStatement statement() throws StatementException {
+      return new Written(sql).statement();
     }
   }
 

@@ -119,13 +119,13 @@ public final class TemporarySchema {
       added.addAll(newNames.containsAll(marked) ? sequences() : newNames);
       added.removeAll(oldNames);
     }
-    List<AnalyzedStatement> statements = new ArrayList<>();
-    added.forEach(name -> statements.add(createMarker(name)));
-    statements.addAll(translation);
     marked.addAll(added);
-    marked.stream()
-        .filter(name -> !newNames.contains(name))
-        .forEach(name -> statements.add(dropMarker(name)));
+    List<AnalyzedStatement> first = added.stream().map(TemporarySchema::createMarker).toList();
+    List<AnalyzedStatement> last =
+        marked.stream()
+            .filter(name -> !newNames.contains(name))
+            .map(TemporarySchema::dropMarker)
+            .toList();
     marked.retainAll(newNames);
 
     for (StoredDefinition definition : definitions()) {
@@ -135,6 +135,12 @@ public final class TemporarySchema {
         checkReferences(definition);
       }
     }
+    // A search path finds a temporary object by its marker.
+    workspace.assume(first);
+    workspace.assume(last);
+    List<AnalyzedStatement> statements = new ArrayList<>(first);
+    statements.addAll(translation);
+    statements.addAll(last);
     return statements;
   }
 

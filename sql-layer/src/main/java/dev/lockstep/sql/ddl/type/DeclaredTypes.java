@@ -15,6 +15,7 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.TypeName;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -52,10 +53,27 @@ public final class DeclaredTypes {
     EditedText text = new EditedText(statement.sql());
     for (TypeName written : ofColumns(statement.tree())) {
       ColumnType type = TypeNames.resolve(written.text(), catalog);
-      text.replace(
-          written.span(), type.custom() == null ? UnknownTypes.stored(written.text()) : type.sql());
+      text.replace(written.span(), storedName(written, type, catalog));
     }
     return text.current();
+  }
+
+  /** Returns what SQLite is to store for a type that a client has written. */
+  public static String storedName(TypeName written, ColumnType type, Catalog catalog) {
+    if (type.custom() != null) {
+      return type.sql();
+    } else if (!becomesWide(written) || catalog.dialect().isInUpgrade()) {
+      return UnknownTypes.stored(written.text());
+    }
+    String modifiers = String.join(",", written.modifiers());
+    return StoredTypeName.ofWide(
+        written.name() + (modifiers.isEmpty() ? "" : "(" + modifiers + ")"));
+  }
+
+  /** Whether a declaration allows long decimals. MONEY has no precision to say so. */
+  public static boolean becomesWide(TypeName written) {
+    ColumnType type = ColumnType.of(written.text());
+    return !type.isWide() && type.widened().isWide() && !SqlNames.same("MONEY", written.name());
   }
 
   /** Whether a stored table is run again, as in the import of a backup. */
@@ -69,13 +87,15 @@ public final class DeclaredTypes {
   }
 
   /**
-   * Returns a statement with the user's names in place of the stored names of its columns' types.
+   * Returns a statement with the user's names in place of the stored names of its columns' types
+   * and collations.
    */
   public static String withShownNames(String sql, StatementTree tree) {
     EditedText text = new EditedText(sql);
     for (TypeName type : ofColumns(tree)) {
       text.replace(type.span(), StoredTypeName.shown(type.text()));
     }
+    DeclaredCollations.show(sql, tree, text);
     return text.current();
   }
 

@@ -36,7 +36,7 @@ public final class DomainSql {
                     each ->
                         each.rule() instanceof Constraint.Default
                             || each.rule() instanceof Constraint.Generated);
-    return domain.baseType()
+    return domain.typeFor(column.constraints())
         + " "
         + opening(domain)
         + domain.condition(SqlNames.quoted(column.name()))

@@ -74,7 +74,11 @@ public final class UnknownTypes {
           case "OID" -> "; there are no large objects, so keep bytes in a BYTEA";
           case "HSTORE" -> "; use JSONB";
           default ->
-              NearestNames.best(name, KNOWN).map(near -> "; did you mean " + near + "?").orElse("");
+              TypeRegistry.named(name) != null
+                  ? "; once all nodes are upgraded, convert the column with ALTER COLUMN … TYPE"
+                  : NearestNames.best(name, KNOWN)
+                      .map(near -> "; did you mean " + near + "?")
+                      .orElse("");
         };
     return "the type " + name + " is unknown, so its values are not checked" + advice;
   }

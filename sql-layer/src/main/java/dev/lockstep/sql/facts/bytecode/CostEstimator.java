@@ -25,12 +25,14 @@ final class CostEstimator {
   private static final Set<String> SMALL_RESULTS =
       Set.of(
           ("abs avg ceil ceiling changes count current_date current_time current_timestamp date"
-                  + " datetime floor glob instr json_array_length json_type json_valid julianday"
-                  + " last_insert_rowid length like lockstep_lock lockstep_unlock mod nextval"
-                  + " octet_length random round sign sum time total total_changes trunc typeof"
-                  + " unicode unixepoch"
-                  + " lockstep_number lockstep_sum lockstep_avg lockstep_datetime lockstep_field"
-                  + " lockstep_date_trunc lockstep_digits lockstep_math lockstep_real_text")
+               + " datetime floor glob instr json_array_length json_type json_valid julianday"
+               + " last_insert_rowid length like lockstep_lock lockstep_unlock mod nextval"
+               + " octet_length random round sign sum time total total_changes trunc typeof unicode"
+               + " unixepoch lockstep_number lockstep_sum lockstep_avg lockstep_datetime"
+               + " lockstep_field lockstep_exact lockstep_decimal_max lockstep_decimal_min"
+               + " lockstep_decimal_of_key lockstep_decimal_sum_agg"
+               + " lockstep_decimal_rounded_sum_agg lockstep_date_trunc lockstep_digits"
+               + " lockstep_math lockstep_real_text")
               .split(" "));
 
   /**

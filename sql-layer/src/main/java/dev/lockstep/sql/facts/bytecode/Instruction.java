@@ -1,5 +1,6 @@
 package dev.lockstep.sql.facts.bytecode;
 
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -87,7 +88,7 @@ public record Instruction(
   public static void explain(
       Connection connection, String sql, Map<Integer, String> bound, Consumer<Instruction> reader)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql)) {
+    try (PreparedStatement statement = connection.prepareStatement(explaining(sql))) {
       for (Map.Entry<Integer, String> parameter : bound.entrySet()) {
         statement.setString(parameter.getKey(), parameter.getValue());
       }
@@ -97,6 +98,14 @@ public record Instruction(
         }
       }
     }
+  }
+
+  /**
+   * Returns the EXPLAIN for an analysis. A search of an inverted index counts as the scan that it
+   * replaces: it needs the same rights, and depends on the same rows.
+   */
+  public static String explaining(String sql) {
+    return Program.EXPLAIN + Candidates.without(sql);
   }
 
   /** Reads the current row directly, which is faster than the getters of a result set. */

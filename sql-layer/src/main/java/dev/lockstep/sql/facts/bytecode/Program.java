@@ -76,6 +76,8 @@ public final class Program {
   private final Set<Integer> roots = new HashSet<>();
   private final Set<Integer> readRoots = new HashSet<>();
   private final Set<Integer> rootsOutsideTriggers = new HashSet<>();
+  private final Map<Integer, Integer> rootsByCursor = new HashMap<>();
+  private final Map<Integer, Set<Integer>> columnsByRoot = new HashMap<>();
   private final Set<Integer> writtenRoots = new HashSet<>();
   private final Set<String> functions = new HashSet<>();
   private final Map<Integer, String> virtualCursors = new HashMap<>();
@@ -92,7 +94,6 @@ public final class Program {
   private final Map<String, Set<Integer>> virtualUsers = new HashMap<>();
 
   private final Set<String> orderedByRank = new HashSet<>();
-  private final Set<Integer> schemaCursors = new HashSet<>();
   private final Map<Integer, Integer> integers = new HashMap<>();
   private final Set<Integer> attachedRoots = new HashSet<>();
   private final Set<String> writtenVirtualTables = new HashSet<>();
@@ -104,7 +105,6 @@ public final class Program {
   private boolean usesTemp;
   private boolean readsTempSchema;
   private boolean rollsBack;
-  private boolean readsRootPages;
   private boolean writesVirtualTable;
 
   private boolean sorts;
@@ -178,7 +178,11 @@ public final class Program {
       case "OpenRead", "ReopenIdx" -> open(p1, p2, op, false);
       case "OpenWrite" -> open(p1, p2, op, true);
       case "Clear" -> touch(p1, p2, true);
-      case "Column" -> readsRootPages |= p2 == ROOT_PAGE_COLUMN && schemaCursors.contains(p1);
+      case "Column" -> {
+        if (rootsByCursor.containsKey(p1)) {
+          columnsByRoot.computeIfAbsent(rootsByCursor.get(p1), root -> new HashSet<>()).add(p2);
+        }
+      }
       case "Integer" -> integers.put(p2, p1);
       case "VOpen" -> {
         virtualCursors.put(p1, op.p4());
@@ -218,12 +222,12 @@ public final class Program {
    */
   private void open(int cursor, int root, Instruction op, boolean write) {
     int database = op.p3();
-    schemaCursors.remove(cursor);
+    rootsByCursor.remove(cursor);
     if ((op.p5() & ROOT_IN_REGISTER) != 0) {
       return;
     }
-    if (database == MAIN && root == SCHEMA_ROOT) {
-      schemaCursors.add(cursor);
+    if (database == MAIN) {
+      rootsByCursor.put(cursor, root);
     }
     touch(root, database, write);
   }
@@ -296,6 +300,11 @@ public final class Program {
     return readRoots;
   }
 
+  /** Returns the 0-based indexes of the columns that the statement reads under a root page. */
+  public Set<Integer> readColumns(int root) {
+    return columnsByRoot.getOrDefault(root, Set.of());
+  }
+
   /** Returns the root pages of the tables and indexes that the statement writes. */
   public Set<Integer> writtenRoots() {
     return writtenRoots;
@@ -337,7 +346,7 @@ public final class Program {
 
   /** Whether the statement reads {@code sqlite_schema.rootpage}. */
   public boolean readsRootPages() {
-    return readsRootPages;
+    return readColumns(SCHEMA_ROOT).contains(ROOT_PAGE_COLUMN);
   }
 
   public boolean writesVirtualTable() {

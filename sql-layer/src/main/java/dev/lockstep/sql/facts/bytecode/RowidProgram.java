@@ -117,7 +117,7 @@ public final class RowidProgram {
 
   public static RowidProgram explain(Connection connection, String sql) throws SQLException {
     RowidProgram program = new RowidProgram();
-    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql);
+    try (PreparedStatement statement = connection.prepareStatement(Instruction.explaining(sql));
         ResultSet rows = statement.executeQuery()) {
       while (rows.next()) {
         program.add(rows);

@@ -22,11 +22,11 @@ public final class FunctionRules {
    * Node-local values, such as search ranks, may differ between nodes with the same data.
    *
    * @param stores whether the statement may store what it reads, as DML and CREATE TABLE … AS do
-   * @param hasFeeds whether the writer's TEMP schema may hold the triggers of feeds
+   * @param hasTempTriggers whether the writer may have the TEMP triggers of feeds or builds
    * @throws StatementException if it calls a refused function or could store a node-local value
    */
   public static NodeValues check(
-      Program program, VirtualTables tables, boolean stores, boolean hasFeeds)
+      Program program, VirtualTables tables, boolean stores, boolean hasTempTriggers)
       throws StatementException, SQLException {
     boolean callsNodeFunction = false;
     boolean readsRank = tables.readsRank(program);
@@ -54,7 +54,7 @@ public final class FunctionRules {
     if (table == null && tables.exposesLocale(program)) {
       table = "outside a full-text table, fts5_locale()";
     }
-    if (table == null && hasFeeds && program.readsTempSchema()) {
+    if (table == null && hasTempTriggers && program.readsTempSchema()) {
       table = "sqlite_temp_schema";
     }
     if (table != null && stores) {

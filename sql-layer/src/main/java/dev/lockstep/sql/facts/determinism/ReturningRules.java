@@ -21,6 +21,12 @@ import java.util.stream.IntStream;
  * differ.
  */
 public final class ReturningRules {
+  /** Finds the sequences with triggers, apart from those for limits, which write no other table. */
+  private static final String WITH_OWN_TRIGGERS =
+      ("SELECT 1 FROM main.sqlite_schema WHERE %s AND lower(name) IN (SELECT lower(tbl_name)"
+              + " FROM main.sqlite_schema WHERE type = 'trigger' AND name NOT GLOB '%s*')")
+          .formatted(SequenceUpdate.IS_SEQUENCE, SequenceUpdate.LIMIT_PREFIX);
+
   private ReturningRules() {}
 
   /** Checks a compiled statement, given the root pages of the tables that store feeds. */
@@ -62,7 +68,7 @@ public final class ReturningRules {
 
   private static boolean hasSequenceTrigger(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
-        ResultSet names = query.executeQuery(SequenceUpdate.WITH_TRIGGERS)) {
+        ResultSet names = query.executeQuery(WITH_OWN_TRIGGERS)) {
       return names.next();
     }
   }

@@ -71,9 +71,16 @@ final class ChangedTable {
     }
     List<KeyRange> first = writes.get(0).ranges;
     coarseIsExact =
-        statement.writes.size() == 1
-            && first.size() == parameterRows.size()
-            && first.stream().allMatch(this::isExact);
+        statement.writes.size() == 1 && first.size() == parameterRows.size() && areExact(first);
+  }
+
+  private boolean areExact(List<KeyRange> ranges) {
+    for (KeyRange range : ranges) {
+      if (!isExact(range)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

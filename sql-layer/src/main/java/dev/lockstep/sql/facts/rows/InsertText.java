@@ -1,6 +1,7 @@
 package dev.lockstep.sql.facts.rows;
 
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.function.SkipsFunction;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -80,6 +81,9 @@ final class InsertText {
   /** Whether the statement has conflict handling: REPLACE, INSERT OR or ON CONFLICT. */
   final boolean resolvesConflicts;
 
+  /** Whether the statement has ON CONFLICT DO UPDATE. */
+  final boolean updatesOnConflict;
+
   /** The token indexes of the source's outermost SELECT and VALUES keywords. */
   final List<Integer> branches = new ArrayList<>();
 
@@ -94,7 +98,11 @@ final class InsertText {
     tokens = shape.tokens();
     verb = shape.verb();
     table = SqlNames.lower(insert.target().table());
-    resolvesConflicts = insert.target().resolution() != null || !insert.upserts().isEmpty();
+    resolvesConflicts =
+        insert.target().resolution() != null
+            || !insert.upserts().isEmpty()
+            || sql.contains(SkipsFunction.MARK);
+    updatesOnConflict = insert.upserts().stream().anyMatch(each -> !each.assignments().isEmpty());
     startOfSource = insert.source().firstToken(tokens);
     startOfTail = insert.source().endToken(tokens);
     if (insert.rows() == null) {

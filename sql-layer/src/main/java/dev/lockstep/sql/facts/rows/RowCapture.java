@@ -6,7 +6,6 @@ import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteUpdateListener;
 
@@ -34,7 +34,8 @@ public final class RowCapture implements AutoCloseable {
    *
    * @param changed the stored rows, with the columns that have changed. Where the hook has missed
    *     rows, these are the predicted ranges
-   * @param newKeys one range for each value of a unique key that has been added
+   * @param newKeys one range for each value of a unique key that has been added, and for each new
+   *     claim under an exclusion constraint
    * @param parents the rows that new values of foreign keys refer to, with the referenced columns
    * @param isExact whether no row is missing, and each range {@linkplain KeyRange#namesRow names
    *     one}
@@ -128,14 +129,14 @@ public final class RowCapture implements AutoCloseable {
    * @param predicted ranges that hold all changes, which stand in for rows that the hook has missed
    * @param foreignKeys whether foreign keys are enforced
    */
-  public Rows finish(List<KeyRange> predicted, boolean foreignKeys) throws SQLException {
+  public Rows finish(Supplier<List<KeyRange>> predicted, boolean foreignKeys) throws SQLException {
     for (Written written : tables.values()) {
       List<Table.ForeignKey> keys = foreignKeys ? written.table.foreignKeys : List.of();
       for (Map.Entry<Long, SQLiteUpdateListener.Type> row : written.rows.entrySet()) {
         addRow(written, row.getKey(), row.getValue(), keys);
       }
       if (written.hasUnhookedWrite || written.missedStoredRow) {
-        addPredicted(written, predicted, keys);
+        addPredicted(written, predicted.get(), keys);
       }
       isExact &= !written.missedInsert || keys.isEmpty();
     }
@@ -167,6 +168,7 @@ public final class RowCapture implements AutoCloseable {
       addKeys(
           table, now, columns, type == SQLiteUpdateListener.Type.INSERT && !written.choosesRowid);
       addComputedKeys(table, rowid, columns);
+      addClaims(table, rowid, columns);
       addReferences(KeyRange.of(table, byRowid, columns, false), table, columns, keys);
     }
   }
@@ -176,6 +178,19 @@ public final class RowCapture implements AutoCloseable {
       KeyRange value = key.dependsOn(columns) ? valueOf(key, rowid) : null;
       if (value != null) {
         newKeys.add(value);
+      }
+    }
+  }
+
+  private void addClaims(Table table, long rowid, long columns) throws SQLException {
+    for (ExclusionKey key : table.exclusionKeys) {
+      Interval[] row =
+          key.dependsOn(columns)
+              ? Lookups.point(key.results, key.query, new Object[] {rowid}, writer)
+              : null;
+      Interval[] claim = row == null ? null : key.claimOf(row);
+      if (claim != null) {
+        newKeys.add(KeyRange.of(key.index, claim, Table.ALL, false));
       }
     }
   }
@@ -200,12 +215,13 @@ public final class RowCapture implements AutoCloseable {
 
   private void addKeys(Table table, Interval[] row, long columns, boolean hasNewRowid) {
     for (int[] key : table.uniqueKeys) {
-      boolean isNew =
-          table.isRowid(key[0])
-              ? hasNewRowid
-              : Arrays.stream(key).anyMatch(axis -> table.isAmong(axis, columns));
+      boolean isSet = false;
       Interval[] values = new Interval[row.length];
-      Arrays.stream(key).forEach(axis -> values[axis] = row[axis]);
+      for (int axis : key) {
+        isSet |= table.isAmong(axis, columns);
+        values[axis] = row[axis];
+      }
+      boolean isNew = table.isRowid(key[0]) ? hasNewRowid : isSet;
       if (isNew && table.keyNamedBy(values) != null) {
         newKeys.add(KeyRange.of(table, values, Table.ALL, false));
       }
@@ -247,6 +263,9 @@ public final class RowCapture implements AutoCloseable {
   }
 
   private List<KeyRange> parents() throws SQLException {
+    if (references.isEmpty()) {
+      return List.of();
+    }
     Set<KeyRange> parents = new LinkedHashSet<>();
     for (Map.Entry<Table.ForeignKey, Set<List<Object>>> each : references.entrySet()) {
       Table parent = each.getKey().parent();

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.facts.rows;
 
 import dev.lockstep.sql.facts.rows.Table.Axis;
+import dev.lockstep.sql.syntax.ExclusionIndex;
+import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -220,6 +223,14 @@ public final class Schema {
     } else if (index.number(1) != 0 && table.hasRowid && table.rowidName != null) {
       table.computedKeys.add(
           new ComputedKey(table, index.text(0), definition, collations, implied, predicate));
+    }
+    if (definition != null && ExclusionIndex.mayBeIn(definition) && table.rowidName != null) {
+      ExclusionIndex constraint =
+          ExclusionIndex.of(new ParsedStatement(definition, SqlParser.tryParse(definition)));
+      if (constraint != null) {
+        table.exclusionKeys.add(
+            new ExclusionKey(table, index.text(0), constraint, collations, implied));
+      }
     }
     boolean holdsRows = !roots.containsKey(index.text(0));
     trees.put(

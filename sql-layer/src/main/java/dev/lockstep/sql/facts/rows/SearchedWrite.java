@@ -1,8 +1,12 @@
 package dev.lockstep.sql.facts.rows;
 
 import dev.lockstep.sql.facts.bytecode.Instruction;
+import dev.lockstep.sql.lower.AddedQueries;
 import dev.lockstep.sql.pipeline.inference.NumberedText;
+import dev.lockstep.sql.runtime.function.HeldValues;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -58,6 +62,7 @@ public final class SearchedWrite {
   private final String ownCondition;
 
   private final boolean isByKey;
+  private final boolean clearsTable;
 
   /** The shape has the tokens of the written statement, with numbered parameters. */
   private SearchedWrite(
@@ -65,12 +70,14 @@ public final class SearchedWrite {
       StatementShape shape,
       StatementTree.SearchedChange change,
       Table table,
-      boolean hasKey) {
+      boolean hasKey,
+      boolean clearsTable) {
     String sql = shape.sql();
     String name = Table.quoted(change.target().table());
     String alias = change.target().alias() == null ? name : Table.quoted(change.target().alias());
     int[] axes = primaryKeyOf(table);
     this.table = table;
+    this.clearsTable = clearsTable;
     keyIsRowid = table.isRowid(axes[0]);
     key = Arrays.stream(axes).mapToObj(axis -> alias + "." + table.expression(axis)).toList();
     identity = new ArrayList<>(key);
@@ -107,7 +114,10 @@ public final class SearchedWrite {
                 from,
                 condition);
     boolean asksOthers = where != null && hasSubquery(where);
-    ownCondition = asksOthers && joined.isEmpty() ? withoutSubqueries(where, sql) : null;
+    ownCondition =
+        asksOthers && joined.isEmpty() && !where.contains(SearchedWrite::holdsJoinedValues)
+            ? withoutSubqueries(where, sql)
+            : null;
     isByKey = hasKey && !asksOthers && joined.isEmpty();
   }
 
@@ -139,7 +149,11 @@ public final class SearchedWrite {
                 .filter(scan -> scan.table == table && !scan.checksUniqueness)
                 .allMatch(SearchedWrite::isLookup)
             && change.where() != null;
-    return new SearchedWrite(written, shape, change, table, hasKey);
+    boolean clears =
+        change.where() == null
+            && code.stream().anyMatch(op -> op.is("Clear"))
+            && written.word(written.verb()).equals("DELETE");
+    return new SearchedWrite(written, shape, change, table, hasKey, clears);
   }
 
   private static boolean hasNamedParameter(StatementShape shape) {
@@ -168,7 +182,23 @@ public final class SearchedWrite {
   }
 
   private static boolean hasSubquery(Expression expression) {
-    return expression.contains(node -> node.query() != null);
+    return expression.contains(node -> node.query() != null && !listsCandidates(node));
+  }
+
+  /** The candidates of an inverted index change no result, so they ask no other rows. */
+  private static boolean listsCandidates(Expression node) {
+    return node.query() != null
+        && Candidates.FILTER.equals(node.query().selects().get(0).outputs().get(0).alias());
+  }
+
+  /** Whether this is the join of a DELETE … USING, and RETURNING reads the values that it finds. */
+  private static boolean holdsJoinedValues(Expression node) {
+    if (node.query() == null) {
+      return false;
+    }
+    Output rowid = node.query().selects().get(0).outputs().get(0);
+    return AddedQueries.DELETED.equals(rowid.alias())
+        && rowid.expression().contains(part -> part.isCallOf(HeldValues.HOLD));
   }
 
   /** The parts stay in the text, so that the statement keeps its parameters. */
@@ -178,6 +208,9 @@ public final class SearchedWrite {
       return node.operands().stream()
           .map(operand -> withoutSubqueries(operand, sql))
           .collect(Collectors.joining(" AND "));
+    }
+    if (node.contains(SearchedWrite::listsCandidates)) {
+      return "1";
     }
     return (hasSubquery(node) ? "(1 OR (%s))" : "(%s)").formatted(node.span().in(sql));
   }
@@ -223,6 +256,14 @@ public final class SearchedWrite {
   /** Whether unique keys find the rows, so that no other row can take the place of a locked one. */
   public boolean isByKey() {
     return isByKey;
+  }
+
+  /**
+   * If SQLite would empty the table without visiting its rows, returns the write with a condition
+   * that prevents this. Otherwise returns null.
+   */
+  public String rowByRow() {
+    return clearsTable ? head + condition + tail : null;
   }
 
   /** Whether {@link #ofRows} leaves subqueries out, and so may change the rows in another order. */

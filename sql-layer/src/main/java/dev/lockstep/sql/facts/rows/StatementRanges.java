@@ -198,6 +198,11 @@ public final class StatementRanges {
     return searchedWrite;
   }
 
+  /** Whether the statement may call {@code nextval()}. */
+  public boolean usesSequences() {
+    return !sequences.isEmpty();
+  }
+
   /** Whether the statement only computes values. */
   public boolean usesNoTable() {
     return !isOpaque() && scans.isEmpty() && writes.isEmpty();
@@ -461,6 +466,15 @@ public final class StatementRanges {
     List<Scan> written = writes.stream().map(RowWrite::rows).toList();
     Binding.bind(written, orNone(parameterRows), false).forEach(changes::addAll);
     return changes;
+  }
+
+  /** Returns all that the statement's rows may claim under {@linkplain ExclusionKey exclusions}. */
+  public List<KeyRange> possibleClaims() {
+    List<KeyRange> claims = new ArrayList<>(0);
+    for (RowWrite write : writes) {
+      write.table().exclusionKeys.forEach(key -> claims.add(KeyRange.wholeTable(key.index.name)));
+    }
+    return claims;
   }
 
   /** Like {@link #coarseChanges}, but without the rows that the statement adds. */

@@ -65,6 +65,9 @@ final class Table {
   /** The unique keys that {@link #uniqueKeys} cannot describe. Only if the rowid has a name. */
   final List<ComputedKey> computedKeys = new ArrayList<>(0);
 
+  /** The exclusion constraints. Only if the rowid has a name. */
+  final List<ExclusionKey> exclusionKeys = new ArrayList<>(0);
+
   /** The foreign keys whose parent tables exist. */
   final List<ForeignKey> foreignKeys = new ArrayList<>(0);
 

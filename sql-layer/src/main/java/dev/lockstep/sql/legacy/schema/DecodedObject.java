@@ -1,13 +1,16 @@
 package dev.lockstep.sql.legacy.schema;
 
+import dev.lockstep.sql.catalog.CatalogRow;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.Lazy;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SequenceLimits;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
@@ -29,9 +32,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An object whose properties are decoded from its row of SQLite's schema, each at most once. */
+/**
+ * An object with the properties that the stored catalog records. The others are decoded from its
+ * row of SQLite's schema, each at most once.
+ */
 final class DecodedObject implements SchemaObject {
   private final StoredDefinition stored;
+  private final CatalogRow row;
 
   /** The text that the table of written texts has for the stored form, or null. */
   private final @Nullable String keptText;
@@ -56,13 +63,15 @@ final class DecodedObject implements SchemaObject {
   private final Supplier<Routine> routine;
   private final Supplier<FunctionTrigger> functionTrigger;
 
-  DecodedObject(StoredDefinition stored, @Nullable String keptText, boolean isShadow) {
+  DecodedObject(
+      StoredDefinition stored, CatalogRow row, @Nullable String keptText, boolean isShadow) {
+    this.row = row;
     this.stored = stored;
     this.keptText = keptText;
     this.routineView = RoutineView.parse(stored.sql());
-    this.id = new ObjectId(stored.type().equals("trigger"), stored.name());
-    this.kind = isShadow ? Kind.SHADOW_TABLE : decodeKind();
-    this.owner = decodeOwner();
+    this.id = ObjectId.of(stored);
+    this.kind = isShadow ? Kind.SHADOW_TABLE : row.kind() != null ? row.kind() : decodeKind();
+    this.owner = row.owner() != null ? row.owner() : decodeOwner();
     this.routine = Lazy.of(() -> routineView().routine());
     this.functionTrigger = Lazy.of(() -> routineView().trigger());
   }
@@ -75,8 +84,21 @@ final class DecodedObject implements SchemaObject {
     return stored.sql().regionMatches(true, 0, "CREATE VIRTUAL", 0, "CREATE VIRTUAL".length());
   }
 
+  static boolean isInternal(StoredDefinition stored) {
+    return stored.name().startsWith("sqlite_");
+  }
+
+  /** Whether the object would be the same if it were decoded from these. */
+  boolean isMadeOf(
+      StoredDefinition other, CatalogRow otherRow, @Nullable String text, boolean isShadow) {
+    return stored.equals(other)
+        && row.equals(otherRow)
+        && (hasOwnText() || Objects.equals(keptText, text))
+        && isShadow == (kind == Kind.SHADOW_TABLE);
+  }
+
   private Kind decodeKind() {
-    if (stored.name().startsWith("sqlite_")) {
+    if (isInternal(stored)) {
       return Kind.INTERNAL;
     }
     return switch (stored.type()) {
@@ -87,7 +109,9 @@ final class DecodedObject implements SchemaObject {
       case "index" ->
           GeneratedNames.isCompanionIndex(stored.name()) ? Kind.COMPANION_INDEX : Kind.INDEX;
       case "trigger" ->
-          Routines.isDerivedTrigger(stored.name()) ? Kind.DERIVED_TRIGGER : Kind.TRIGGER;
+          stored.name().startsWith(SequenceUpdate.LIMIT_PREFIX)
+              ? Kind.LIMIT_TRIGGER
+              : Routines.isDerivedTrigger(stored.name()) ? Kind.DERIVED_TRIGGER : Kind.TRIGGER;
       default -> kindOfView();
     };
   }
@@ -97,8 +121,12 @@ final class DecodedObject implements SchemaObject {
       return routineView.isTrigger() ? Kind.FUNCTION_TRIGGER : Kind.ROUTINE;
     } else if (TypeView.isView(stored.sql())) {
       return Kind.TYPE;
+    } else if (CollationView.of(stored) != null) {
+      return Kind.COLLATION;
     } else if (stored.name().equals(SchemaNameView.NAME)) {
       return Kind.SCHEMA_NAME;
+    } else if (SchemaView.schemaIn(stored) != null) {
+      return Kind.SCHEMA;
     } else if (TemporaryObjects.isMarker(stored.name())) {
       return Kind.TEMPORARY_MARKER;
     }
@@ -120,6 +148,11 @@ final class DecodedObject implements SchemaObject {
   }
 
   @Override
+  public CatalogRow row() {
+    return row;
+  }
+
+  @Override
   public Kind kind() {
     return kind;
   }
@@ -134,6 +167,8 @@ final class DecodedObject implements SchemaObject {
       case ROUTINE -> routineView().routineName();
       case FUNCTION_TRIGGER -> functionTrigger().name();
       case TYPE -> stored.name().substring(TypeView.PREFIX.length());
+      case SCHEMA -> stored.name().substring(SchemaView.PREFIX.length());
+      case COLLATION -> CollationView.of(stored).name();
       case SCHEMA_NAME -> SchemaNameView.nameIn(stored.sql());
       case TEMPORARY_MARKER -> TemporaryObjects.markedBy(stored.name());
       default -> stored.name();
@@ -154,16 +189,23 @@ final class DecodedObject implements SchemaObject {
 
   @Override
   public @Nullable String writtenText() {
+    if (row.definition() != null) {
+      return row.definition();
+    }
     return switch (kind) {
       case ROUTINE, FUNCTION_TRIGGER -> routineView().definition();
+      case COLLATION -> CollationView.of(stored).definition();
       case TYPE -> TypeView.definitionIn(stored.sql());
       default -> keptText;
     };
   }
 
-  /** Only the functions that read the session's time zone reveal a dialect. */
   @Override
   public @Nullable ClientDialect dialect() {
+    if (row.dialect() != null) {
+      return row.dialect();
+    }
+    // Only the functions that read the session's time zone reveal a dialect.
     return DateCalls.readsSessionZone(stored.sql()) ? ClientDialect.POSTGRESQL : null;
   }
 
@@ -247,6 +289,11 @@ final class DecodedObject implements SchemaObject {
   @Override
   public long start() {
     return start.get();
+  }
+
+  @Override
+  public SequenceLimits limits() {
+    return SequenceNotes.limitsIn(stored.sql());
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.lockstep.sql.legacy.schema;
 
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.trigger.RowEvents;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
@@ -29,6 +31,14 @@ public record RoutineView(
 
   private static final String MARK = FormatGate.mark("a stored routine");
   private static final String OVERLOAD_MARK = FormatGate.mark(5, "an overloaded routine");
+  private static final String KIND_MARK =
+      FormatGate.mark(FirstFormat.TRIGGER_KINDS, "this kind of trigger");
+  private static final String EXECUTE_MARK =
+      FormatGate.mark(FirstFormat.TRIGGER_KINDS, "EXECUTE in a trigger function");
+  private static final String STEPS_MARK =
+      FormatGate.mark(
+          FirstFormat.STEPWISE_ROUTINES,
+          "a routine with DDL, SET, LOCK, a cursor or the rows of an EXECUTE");
   private static final int TOKENS = 24;
   private static final Pattern TABLE_LENGTH = Pattern.compile(TRIGGER_PREFIX + "(\\d{1,9})_");
 
@@ -83,14 +93,32 @@ public record RoutineView(
    * whose changes they must queue.
    */
   public String sql() {
-    boolean firesAfter = isTrigger() && isEnabled && !trigger().isBefore();
+    boolean firesAfter =
+        isTrigger() && isEnabled && !trigger().isFolded() && !trigger().isInsteadOf();
     return head()
         + ", "
         + (isOverload() ? OVERLOAD_MARK + " " : "")
-        + (firesAfter ? Words.string(new TreeSet<>(trigger().events()).toString()) : "NULL")
+        + (isTrigger() && !trigger().kind().isPlain() ? KIND_MARK + " " : "")
+        + (isTrigger() ? "" : markOfBody(routine()))
+        + (firesAfter ? Words.string(reportedEvents(trigger())) : "NULL")
         + " AS after_events, "
         + (firesAfter ? Words.string(trigger().table()) : "NULL")
         + " AS after_table";
+  }
+
+  private static String reportedEvents(FunctionTrigger trigger) {
+    return new TreeSet<>(trigger.events())
+        + (trigger.kind().isForEachRow() ? "" : RowEvents.OF_STATEMENT)
+        + (trigger.kind().isDeferrable() ? RowEvents.DEFERRABLE : "");
+  }
+
+  /** Keeps a routine out of the log while a member could not parse it. */
+  private static String markOfBody(Routine routine) {
+    if (routine.isTriggerFunction()
+        && routine.body().flattened().stream().anyMatch(each -> each.execute() != null)) {
+      return EXECUTE_MARK + " ";
+    }
+    return FormatFiveGrammar.accepts(routine) ? "" : STEPS_MARK + " ";
   }
 
   private String head() {

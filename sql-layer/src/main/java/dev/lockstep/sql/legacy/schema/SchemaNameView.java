@@ -5,8 +5,8 @@ import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 
 /**
- * The view that returns the name that {@code CREATE SCHEMA} has given to a database's only schema,
- * besides {@code public}. So whatever copies the schema includes the name.
+ * The view that returns the name that {@code CREATE SCHEMA} has given to {@code public} on a
+ * connection without real schemas. So whatever copies the schema includes the name.
  */
 public final class SchemaNameView {
   public static final String NAME = "lockstep_schema";

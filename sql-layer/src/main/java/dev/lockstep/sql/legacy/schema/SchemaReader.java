@@ -1,9 +1,14 @@
 package dev.lockstep.sql.legacy.schema;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.CatalogRow;
 import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
+import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.StoredCatalog;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import java.sql.Connection;
@@ -15,14 +20,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a {@link Schema} from SQLite's schema table. Reading only lists the definitions; each is
- * decoded when somebody asks about it. An unchanged object is taken over from the schema that was
- * read before, with all that has been decoded of it. Thread-safe.
+ * Builds a {@link Schema} from SQLite's schema table and the stored catalog. Reading only lists the
+ * definitions; each is decoded when somebody asks about it. An unchanged object is taken over from
+ * the schema that was read before, with all that has been decoded of it. Thread-safe.
  */
 public final class SchemaReader {
   /** The indexes of keys have no definition. With the alias, a node gives the stored forms. */
@@ -41,6 +45,15 @@ public final class SchemaReader {
   private static final String SHADOW_TABLES =
       "SELECT name FROM temp.pragma_table_list WHERE schema = 'main' AND type = 'shadow' ORDER BY"
           + " name";
+
+  /**
+   * The query with which a client asks for the {@link StoredCatalog#DEFINING_ROWS}, since it cannot
+   * name the table. A node that has none runs the query as it is.
+   */
+  public static final String CATALOG_QUERY =
+      "SELECT name, 0, 0"
+          + ", NULL".repeat(ObjectTable.PROPERTIES.size())
+          + " FROM sqlite_schema AS stored_catalog WHERE name IS NULL";
 
   /** Gives the user's text for a stored form, or null. */
   public interface Texts {
@@ -64,18 +77,22 @@ public final class SchemaReader {
   }
 
   public Catalog catalog(Connection connection, ClientDialect dialect) throws SQLException {
-    return new Catalog(connection, dialect, () -> read(connection));
+    return catalog(connection, ClientOptions.of(dialect));
+  }
+
+  public Catalog catalog(Connection connection, ClientOptions options) throws SQLException {
+    return new Catalog(connection, options, () -> read(connection));
   }
 
   /** Reads the schema that a connection sees, with the written texts that the database keeps. */
   public Schema read(Connection connection) throws SQLException {
     Map<String, String> texts = writtenTexts(connection);
-    return read(connection, stored -> texts.get(stored.sql()));
+    return read(connection, StoredCatalog.read(connection), stored -> texts.get(stored.sql()));
   }
 
   /**
    * Reads through the driver, without internal objects. A node shows the written texts in place of
-   * the stored forms.
+   * the stored forms. The OIDs and dialects are not those of the node.
    */
   public Schema readFromNode(Connection node) throws SQLException {
     Map<List<String>, String> texts = new HashMap<>();
@@ -88,14 +105,19 @@ public final class SchemaReader {
     return read(
         node,
         DEFINITIONS + OF_THE_USER,
+        StoredCatalog.read(node, CATALOG_QUERY),
         stored -> texts.get(List.of(stored.type(), stored.name())));
   }
 
-  public Schema read(Connection connection, Texts texts) throws SQLException {
-    return read(connection, DEFINITIONS + IN_ORDER, texts);
+  /** Reads a connection's definitions, with the given rows of the catalog and written texts. */
+  public Schema read(Connection connection, Map<ObjectId, CatalogRow> rows, Texts texts)
+      throws SQLException {
+    return read(connection, DEFINITIONS + IN_ORDER, rows, texts);
   }
 
-  private Schema read(Connection connection, String query, Texts texts) throws SQLException {
+  private Schema read(
+      Connection connection, String query, Map<ObjectId, CatalogRow> rows, Texts texts)
+      throws SQLException {
     List<StoredDefinition> definitions = definitions(connection, query);
     Set<String> shadowTables = new HashSet<>();
     if (definitions.stream().anyMatch(DecodedObject::isVirtualTable)) {
@@ -106,14 +128,15 @@ public final class SchemaReader {
         }
       }
     }
-    return schemaOf(definitions, shadowTables, texts);
+    return schemaOf(definitions, shadowTables, rows, texts);
   }
 
   /**
-   * Like {@link #read(Connection, Texts)}, if the connection has only gained objects since this
-   * reader has read it, and no virtual or shadow table. Lists only the new objects.
+   * Like {@link #read(Connection, Map, Texts)}, if the connection has only gained objects since
+   * this reader has read it, and no virtual or shadow table. Lists only the new objects.
    */
-  public Schema readAdded(Connection connection, Texts texts) throws SQLException {
+  public Schema readAdded(Connection connection, Map<ObjectId, CatalogRow> rows, Texts texts)
+      throws SQLException {
     List<StoredDefinition> definitions = new ArrayList<>();
     Set<String> shadowTables = new HashSet<>();
     for (SchemaObject object : previous.objects()) {
@@ -124,23 +147,32 @@ public final class SchemaReader {
     }
     String newOnes = DEFINITIONS + IN_ORDER + " LIMIT -1 OFFSET " + definitions.size();
     definitions.addAll(definitions(connection, newOnes));
-    return schemaOf(definitions, shadowTables, texts);
+    return schemaOf(definitions, shadowTables, rows, texts);
   }
 
   private Schema schemaOf(
-      List<StoredDefinition> definitions, Set<String> shadowTables, Texts texts) {
+      List<StoredDefinition> definitions,
+      Set<String> shadowTables,
+      Map<ObjectId, CatalogRow> recorded,
+      Texts texts) {
+    Map<ObjectId, CatalogRow> rows =
+        StoredCatalog.completed(
+            recorded,
+            definitions.stream()
+                .filter(each -> !DecodedObject.isInternal(each))
+                .map(ObjectId::of)
+                .toList());
     Schema known = previous;
     List<SchemaObject> objects = new ArrayList<>(definitions.size());
     for (StoredDefinition stored : definitions) {
       String text = texts.of(stored);
       boolean isShadow = stored.type().equals("table") && shadowTables.contains(stored.name());
-      SchemaObject old = known.object(stored);
-      boolean isUnchanged =
-          old != null
-              && old.stored().equals(stored)
-              && (old.kind().storesItsText() || Objects.equals(old.writtenText(), text))
-              && isShadow == (old.kind() == SchemaObject.Kind.SHADOW_TABLE);
-      objects.add(isUnchanged ? old : new DecodedObject(stored, text, isShadow));
+      CatalogRow row = rows.getOrDefault(ObjectId.of(stored), CatalogRow.EMPTY);
+      objects.add(
+          known.object(stored) instanceof DecodedObject old
+                  && old.isMadeOf(stored, row, text, isShadow)
+              ? old
+              : new DecodedObject(stored, row, text, isShadow));
     }
     Schema schema = objects.equals(known.objects()) ? known : new Schema(objects);
     previous = schema;

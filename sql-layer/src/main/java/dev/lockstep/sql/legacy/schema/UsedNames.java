@@ -22,7 +22,13 @@ final class UsedNames {
     }
     switch (object.kind()) {
       case TABLE -> used.addThoseOfTable(object);
-      case VIEW, TRIGGER, DERIVED_TRIGGER, VIRTUAL_TABLE, FEED -> {
+      case VIEW,
+          MATERIALIZED_QUERY,
+          UNPOPULATED_QUERY,
+          TRIGGER,
+          DERIVED_TRIGGER,
+          VIRTUAL_TABLE,
+          FEED -> {
         used.addAllIn(object.stored().sql());
         used.addAllIn(object.definition());
       }

@@ -99,6 +99,9 @@ final class Spellings extends TreeWalker<UntranslatableException> {
       return;
     }
     super.select(select);
+    if (dialect.isPostgresql()) {
+      groupRightJoins(select.from());
+    }
     for (Expression key : select.groupBy()) {
       if (key.form() == Form.ROW
           && sql.charAt(key.span().start()) == '('
@@ -107,6 +110,30 @@ final class Spellings extends TreeWalker<UntranslatableException> {
         dropParentheses(key.span());
       }
     }
+  }
+
+  /**
+   * Encloses the joins between two commas if one is RIGHT or FULL. SQLite would first join the
+   * tables before the comma. In parentheses, a lateral source could no longer read those tables.
+   */
+  private void groupRightJoins(List<QueryTree.Join> from) throws UntranslatableException {
+    int end = from.size();
+    for (int start = end - 1; start > 0; start--) {
+      if (from.get(start).words().isEmpty()) {
+        List<QueryTree.Join> group = from.subList(start, end);
+        if (group.stream().anyMatch(QueryTree.Join::isRightOuter)
+            && group.stream().noneMatch(Spellings::mayBeLateral)) {
+          enclose("(", from.get(start).span().through(from.get(end - 1).span()));
+        }
+        end = start;
+      }
+    }
+  }
+
+  private static boolean mayBeLateral(QueryTree.Join join) {
+    return join.words().contains("APPLY")
+        || (join.source() instanceof QueryTree.Derived derived && derived.lateral())
+        || (join.source() instanceof QueryTree.Named named && !named.arguments().isEmpty());
   }
 
   /** SQLite needs parentheses around the joins between another JOIN and its condition. */

@@ -43,6 +43,8 @@ public final class ArrayValues extends Representation {
       sql = call("round", source, sql);
     } else if (from.is(Kind.BOOLEAN) && to.is(Kind.TEXT)) {
       sql = "replace(replace(" + sql + ", 't', 'true'), 'f', 'false')";
+    } else if (to.is(Kind.TEXT)) {
+      sql = context.zones().shownArray(sql, operand.type());
     } else if (context.zones().apply() && to.isMoment()) {
       sql = inZone(sql, from, to);
     }
@@ -52,6 +54,13 @@ public final class ArrayValues extends Representation {
             || (from.is(Kind.INTEGER) && element.equals(ColumnType.BIGINT));
     return operand.with(
         fits ? sql : converted(context, sql, target, use, column), SqlType.of(target));
+  }
+
+  @Override
+  public Operand toText(Operand operand) throws StatementException {
+    return context.zones().applyToElements(operand.type())
+        ? operand.marked(context.zones().shownArray(operand.sql(), operand.type()), SqlType.TEXT)
+        : super.toText(operand);
   }
 
   /** Prepares an array for its conversion to one of dates or times, which knows only UTC. */

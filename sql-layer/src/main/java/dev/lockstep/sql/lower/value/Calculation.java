@@ -52,7 +52,9 @@ public record Calculation(
   public static final String OVERFLOW = "abs(-9223372036854775808)";
 
   private static final int UNITS_SCALE_MAX = 12;
+
   private static final int FLOAT_SCALE = 60;
+  private static final Pattern SCALE = Pattern.compile(":\\d+");
   private static final Pattern ROUNDING = Pattern.compile("round|trunc|floor|ceil");
 
   /**
@@ -82,7 +84,7 @@ public record Calculation(
     Calculation before = operand.calculation();
     if (before != null
         && before.arguments.size() <= ARGUMENTS_MAX
-        && before.formula.length() <= FORMULA_CHARACTERS_MAX) {
+        && before.plainFormula().length() <= FORMULA_CHARACTERS_MAX) {
       return before;
     } else if (operand.literal() instanceof Number number) {
       return constant(number);
@@ -91,10 +93,13 @@ public record Calculation(
     String letter =
         switch (type.kind()) {
           case BOOLEAN, INTEGER -> "i";
-          case DECIMAL -> type.scale() < 0 ? "q" : "d";
+          case DECIMAL -> letterOf(type);
           case REAL -> "f";
           default -> "x";
         };
+    if (operand.wide() != null) {
+      return ofWide(operand.wide(), type, false);
+    }
     return new Calculation(
         type.isNumber() ? type : SqlType.DYNAMIC,
         letter,
@@ -104,12 +109,35 @@ public record Calculation(
         operand.isRepeatable());
   }
 
-  /** Returns the calculation for a column of a fixed scale that holds its long values as texts. */
-  static Calculation ofDigitColumn(String sql, SqlType type) {
-    String units =
-        "CASE WHEN typeof(%1$s) = 'text' THEN CAST(lockstep_number('d %2$s * digits', %1$s) AS NUMERIC) ELSE CAST(round(%1$s * %2$s) AS INTEGER) END"
-            .formatted(sql, powerOfTen(type.scale()));
-    return new Calculation(type, "d", List.of(sql), "(" + units + ")", true, true);
+  private static String letterOf(SqlType decimal) {
+    return decimal.scale() < 0 ? "q" : "d:" + decimal.scale();
+  }
+
+  /**
+   * Returns the calculation for SQL that gives a {@code WideDecimal}. The units of a large value
+   * are a REAL, as after an overflow.
+   *
+   * @param repeatable whether the SQL is cheap enough to be written several times
+   */
+  public static Calculation ofWide(String sql, SqlType type, boolean repeatable) {
+    String units = null;
+    if (repeatable && type.scale() >= 0 && type.scale() <= UNITS_SCALE_MAX) {
+      units =
+          "CASE WHEN %s THEN %s WHEN %s NOTNULL THEN 1e19 END"
+              .formatted(
+                  hasDigitsAtMost(sql, type, type.scale() == 0 ? 18 : Decimals.DIGITS_MAX),
+                  unitsOf(sql, type),
+                  sql);
+    }
+    return new Calculation(type, letterOf(type), List.of(sql), units, true, repeatable);
+  }
+
+  /**
+   * Returns the condition that a {@code WideDecimal} is a number whose units have so many digits.
+   */
+  public static String hasDigitsAtMost(String sql, SqlType type, int digits) {
+    String bound = type.scale() == 0 ? powerOfTen(digits) : "1e" + (digits - type.scale());
+    return sql + " BETWEEN -" + bound + " AND " + bound;
   }
 
   private static @Nullable String unitsOf(Operand operand) {
@@ -119,10 +147,13 @@ public record Calculation(
     } else if (!type.is(Kind.DECIMAL) || type.scale() < 0 || !isRepresentable(type)) {
       return null;
     }
+    return unitsOf(operand.sql(), type);
+  }
+
+  /** Returns the units of a number, which must have at most 15 digits with its trailing zeros. */
+  public static String unitsOf(String sql, SqlType type) {
     String whole =
-        type.scale() == 0
-            ? operand.sql()
-            : "round((" + operand.sql() + ") * " + powerOfTen(type.scale()) + ")";
+        type.scale() == 0 ? sql : "round((" + sql + ") * " + powerOfTen(type.scale()) + ")";
     return "CAST(" + whole + " AS " + UNITS_TYPE + "(" + type.scale() + "))";
   }
 
@@ -208,6 +239,24 @@ public record Calculation(
     return then(constant(digits), step, NumberTypes.rounded(type, digits), rounded);
   }
 
+  /** Says that the last step gives so many places, which decides the digits of a later quotient. */
+  public Calculation withPlaces(int places) {
+    return new Calculation(type, formula + ":" + places, arguments, units, mayOverflow, repeatable);
+  }
+
+  /** Returns this calculation after {@code floor} or {@code ceil}. */
+  public Calculation toWhole(String step, SqlType result) {
+    String whole = null;
+    if (canRepeatUnits()) {
+      String template =
+          step.equals("floor")
+              ? "((%1$s - CASE WHEN %1$s < 0 THEN %2$s - 1 ELSE 0 END) / %2$s)"
+              : "((%1$s + CASE WHEN %1$s > 0 THEN %2$s - 1 ELSE 0 END) / %2$s)";
+      whole = template.formatted(units, powerOfTen(type.scale()));
+    }
+    return then(step, result, whole);
+  }
+
   /**
    * Returns a calculation that applies the binary operation {@code step}, such as {@code +}, to
    * this calculation and {@code right}.
@@ -268,11 +317,6 @@ public record Calculation(
     return then(form, type, null).call();
   }
 
-  /** Whether a decimal of this type may have more digits than SQLite can hold. */
-  public static boolean mayBeLong(SqlType type) {
-    return type.is(Kind.DECIMAL) && (type.scale() < 0 || !isRepresentable(type));
-  }
-
   /**
    * Returns SQL for the value where the units form gives it, and otherwise evaluates {@code slow}.
    */
@@ -280,18 +324,23 @@ public record Calculation(
     return canRepeatUnits() ? ifLong(slow, value()) : slow;
   }
 
-  String ifLong(String slow, String fast) {
+  /** Like {@link #ifLong(String)}, and gives a whole value as an integer. */
+  String ifLongOrWhole(String slow) {
+    if (!canRepeatUnits() || type.scale() == 0) {
+      return ifLong(slow);
+    }
+    return ifLong(
+        slow,
+        "CASE WHEN %1$s %% %2$s = 0 THEN %1$s / %2$s ELSE %3$s END"
+            .formatted(units, powerOfTen(type.scale()), value()));
+  }
+
+  /** Like {@link #ifLong(String)}, with other SQL for a value that the units form gives. */
+  public String ifLong(String slow, String fast) {
     String isLong =
         type.scale() > 0 ? " OR abs(" + units + ") >= " + powerOfTen(Decimals.DIGITS_MAX) : "";
     return canRepeatUnits()
         ? "CASE WHEN typeof(%s) = 'real'%s THEN %s ELSE %s END".formatted(units, isLong, slow, fast)
-        : slow;
-  }
-
-  /** Returns SQL for the units where they fit 64 bits, and otherwise evaluates {@code slow}. */
-  String ifOverflowing(String slow) {
-    return canRepeatUnits()
-        ? "CASE WHEN typeof(%1$s) = 'real' THEN %2$s ELSE %1$s END".formatted(units, slow)
         : slow;
   }
 
@@ -311,17 +360,38 @@ public record Calculation(
   }
 
   private SqlType bounded() {
-    return type.withMagnitude(type.magnitude().min(representable(type.scale())));
+    return type.withMagnitude(type.magnitude().min(SqlType.shortMagnitude(type.scale())));
   }
 
-  private boolean canRepeatUnits() {
+  /** Whether the units form exists, and can be tested before it is used. */
+  public boolean canRepeatUnits() {
     return units != null && repeatable && units.length() <= Operand.REPEATED_CHARACTERS_MAX;
   }
 
   /** Returns the SQL of the formula form. */
   public String call() {
-    return Stream.concat(Stream.of("'" + formula + "'"), arguments.stream())
-        .collect(Collectors.joining(", ", "lockstep_number(", ")"));
+    return callOf("lockstep_number", plainFormula());
+  }
+
+  /** Returns the formula as {@code lockstep_number()} takes it. */
+  String plainFormula() {
+    return SCALE.matcher(formula).replaceAll("");
+  }
+
+  /**
+   * Returns a call of {@code lockstep_exact()}.
+   *
+   * @param ending says what is wanted, such as {@code value} or {@code head}
+   */
+  public String callFor(String ending) {
+    // Trailing zeros show in a text, and decide how many digits a quotient has.
+    boolean needsScales = formula.contains("/") || ending.equals("text");
+    return callOf("lockstep_exact", (needsScales ? formula : plainFormula()) + " " + ending);
+  }
+
+  private String callOf(String function, String steps) {
+    return Stream.concat(Stream.of("'" + steps + "'"), arguments.stream())
+        .collect(Collectors.joining(", ", function + "(", ")"));
   }
 
   private String value() {
@@ -339,11 +409,7 @@ public record Calculation(
 
   /** Returns whether every value of the type converts to a scaled integer and back without loss. */
   private static boolean isRepresentable(SqlType type) {
-    return type.magnitude().compareTo(representable(type.scale())) <= 0;
-  }
-
-  private static BigDecimal representable(int scale) {
-    return scale == 0 ? SqlType.LONG_MAGNITUDE : SqlType.largest(Decimals.DIGITS_MAX, scale);
+    return type.magnitude().compareTo(SqlType.shortMagnitude(type.scale())) <= 0;
   }
 
   private static String powerOfTen(int exponent) {

@@ -32,6 +32,12 @@ public final class Comparisons {
    * Columns stay unconverted where possible, so that SQLite can use their indexes.
    */
   public List<Operand> compare(String operator, List<Operand> written) throws StatementException {
+    return compare(operator, written, false);
+  }
+
+  /** Like the other method. If it takes rows, each side may become a list of values. */
+  public List<Operand> compare(String operator, List<Operand> written, boolean takesRows)
+      throws StatementException {
     List<Operand> sides =
         TypeFamily.isOrdering(operator) ? written : TextCasts.undoBesideColumn(written, context);
     context.parameters().noteCastsBesideText(sides);
@@ -39,9 +45,15 @@ public final class Comparisons {
     if (custom != null) {
       return context.representation(custom).compare(operator, sides, custom);
     }
-    LongDecimals decimals = context.longDecimals();
-    List<Operand> difference = decimals.asDifference(operator, sides);
-    return difference == null ? decimals.comparable(compareBuiltIn(sides)) : difference;
+    List<Operand> numbers = new ArrayList<>(sides);
+    List<Operand> decimals = context.decimalOrder().compare(operator, numbers, takesRows);
+    if (decimals != null) {
+      return decimals;
+    }
+    List<Operand> compared = context.singleReals().compare(numbers, compareBuiltIn(numbers));
+    return TypeFamily.isOrdering(operator)
+        ? CollationKeys.keys(compared, CollationKeys.among(sides, context.site()))
+        : compared;
   }
 
   private List<Operand> compareBuiltIn(List<Operand> sides) throws StatementException {
@@ -123,9 +135,11 @@ public final class Comparisons {
       return operand.with(operand.constant(), type);
     }
     boolean spelled = type.isMoment() || type.is(Kind.UUID);
+    // SQLite reads a huge literal as infinity, which is beyond all values of such a column too.
     boolean longLiteral =
         operand.literal() instanceof BigDecimal decimal
             && decimal.precision() > Decimals.DIGITS_MAX
+            && Double.isFinite(decimal.doubleValue())
             && column != null;
     if (operand.adapts()
         || longLiteral
@@ -168,6 +182,17 @@ public final class Comparisons {
     }
     List<Operand> converted = new ArrayList<>();
     for (Operand operand : alternatives) {
+      if (operand.isLong() && common.is(Kind.REAL)) {
+        converted.add(context.longDecimals().nearestReal(operand).withWide(null));
+        continue;
+      } else if (operand.adapts()
+          && common.isWide()
+          && !context.site().dialect().isInUpgrade()
+          && LongDecimals.areKeptAt(context.site())) {
+        converted.add(
+            context.conversions().toWide(operand, ColumnType.NUMERIC.widened(), Use.COMPARE, null));
+        continue;
+      }
       boolean isOpen = operand.is(Kind.DYNAMIC) || operand.is(Kind.TEXT);
       boolean mayHaveTime = common.is(Kind.DATE) && isOpen && !operand.is(Form.STRING);
       converted.add(

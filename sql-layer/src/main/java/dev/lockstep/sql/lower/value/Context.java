@@ -18,6 +18,7 @@ public final class Context {
   private final Conversions conversions = new Conversions(this);
   private final Comparisons comparisons = new Comparisons(this);
   private final LongDecimals longDecimals = new LongDecimals(this);
+  private final DecimalOrder decimalOrder = new DecimalOrder(this);
   private final Zones zones = new Zones(this);
   private final Representation usual = new Representation(this);
   private final List<Representation> representations =
@@ -27,12 +28,14 @@ public final class Context {
           new EnumValues(this),
           new BytesValues(this),
           new CitextValues(this),
+          new InstantRanges(this),
           new IntervalValues(this));
 
   private Site site;
   private boolean isCheck;
   private boolean computesResults;
   private boolean isInMessage;
+  private boolean keepsUsualForms;
   private boolean hasAnalyticalForm;
 
   public Context(Site site, Parameters parameters, Rewrites rewrites) {
@@ -57,7 +60,13 @@ public final class Context {
   public boolean allows(RewriteRule rule) {
     return site.destination() == Site.Destination.STATEMENT
         && !site.isStored()
-        && rewrites.allows(rule);
+        && rewrites.allows(rule)
+        && (!keepsUsualForms || rule == RewriteRule.OPTIONAL_FILTER);
+  }
+
+  /** Switches off the rules that give a condition other SQL than a stored definition has. */
+  public void setKeepsUsualForms(boolean value) {
+    keepsUsualForms = value;
   }
 
   /** Like {@link #allows}, and records the rule as applied. So ask this last. */
@@ -87,6 +96,14 @@ public final class Context {
     return longDecimals;
   }
 
+  public DecimalOrder decimalOrder() {
+    return decimalOrder;
+  }
+
+  public SingleReals singleReals() {
+    return new SingleReals(this);
+  }
+
   public Zones zones() {
     return zones;
   }
@@ -102,7 +119,12 @@ public final class Context {
 
   /** Returns the SQL to sort by in place of a value, or null if the value itself will do. */
   public @Nullable String sortKey(Operand value) throws StatementException {
-    return value.is(Kind.CUSTOM) ? representation(value.type()).sortKey(value) : null;
+    if (value.isLong()) {
+      return decimalOrder.key(value);
+    }
+    return value.is(Kind.CUSTOM)
+        ? representation(value.type()).sortKey(value)
+        : CollationKeys.sortKey(value, site);
   }
 
   /** Whether Calcite will translate the SQL further. It needs each column with its table. */

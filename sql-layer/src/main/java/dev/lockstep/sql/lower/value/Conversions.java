@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
@@ -37,7 +38,9 @@ public final class Conversions {
     Object literal = operand.literal();
     if (literal != null) {
       try {
-        Object given = zones.withoutIgnoredOffset(DateLiterals.inIsoForm(literal, type), type);
+        Object given =
+            zones.withoutIgnoredOffset(
+                DateLiterals.inIsoForm(orInfinity(literal, type), type), type);
         Object value = use.convert(given, type, column);
         String instant = zones.ofLiteral(given, value, type);
         if (instant != null) {
@@ -51,9 +54,11 @@ public final class Conversions {
         && context.parameters().convert(operand, type, use, column)) {
       return operand.sql();
     }
-    String sql = zones.forConversion(operand, type);
+    String sql = zones.forConversion(type.isWide() ? operand.exact() : operand, type);
     if (type.custom() != null) {
       return Coercion.call(sql, type.custom(), use, column);
+    } else if (type.isWide() && !context.site().dialect().isInUpgrade()) {
+      return Coercion.call(sql, type, use, column);
     }
     restrictParameters(operand, type, use);
     String arguments = sql + ", '" + type.sql() + "'";
@@ -64,6 +69,29 @@ public final class Conversions {
       case CAST, CAST_FOR_DATE -> "lockstep_cast(" + arguments + ")";
       case COMPARE -> "lockstep_comparand(" + arguments + ")";
     };
+  }
+
+  /** Like {@link #convert}, for a wide decimal type. The result has its wide form. */
+  Operand toWide(Operand operand, ColumnType target, Use use, @Nullable String column)
+      throws StatementException {
+    String sql = convert(operand, target, use, column);
+    Operand value = operand.with(sql, SqlType.of(target));
+    if (operand.literal() != null && !sql.startsWith("'")) {
+      return value;
+    }
+    return Parameters.numberOf(sql) > 0
+        ? LongDecimals.ofWide(value, true)
+        : LongDecimals.ofComputed(value, sql);
+  }
+
+  /** Has the cast of a parameter give a number, so that it can be a key of a narrow column. */
+  Operand narrowedConstant(Operand cast) {
+    String constant = cast.constant();
+    if (constant == null || Parameters.numberOf(constant) == 0) {
+      return cast;
+    }
+    context.parameters().narrow(cast.bound());
+    return cast.marked(constant, cast.type().shortened()).withConstant(constant);
   }
 
   /**
@@ -104,7 +132,15 @@ public final class Conversions {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
     boolean cutsClock = type.is(Kind.TEXT) && !context.zones().apply();
+    if (operand.isLong() && type.isNumber() && !target.isWide()) {
+      operand = narrowedConstant(operand);
+    }
     Operand value = approach(cutsClock ? Clocks.forTextColumn(operand) : operand, type);
+    if (target.isWide()) {
+      value = context.longDecimals().forWideColumn(value);
+    } else if (type.is(Kind.DECIMAL) && !target.hasWholeUnits() && target.scale() > 0) {
+      value = context.longDecimals().forNarrowColumn(operand, value);
+    }
     // Expressions in a table definition, such as generated columns, cannot call Lockstep's
     // conversion functions. Where possible, skip the conversion and let the column's CHECK
     // constraint reject invalid values.
@@ -112,8 +148,10 @@ public final class Conversions {
     if (inTable && type.isFixedLength() && !isUnpadded(value, type)) {
       return unpadded(value, target, column);
     } else if (fits(value.type(), type, type.isNumber() ? checked : inTable)
-        || (inTable && type.isNumber() && value.type().isUntyped())) {
-      return value.with(Objects.requireNonNullElse(value.constant(), value.sql()), type);
+        || (inTable && type.isNumber() && !target.isWide() && value.type().isUntyped())) {
+      return value.with(
+          value.isLong() ? value.sql() : Objects.requireNonNullElse(value.constant(), value.sql()),
+          type);
     }
     return value.with(convert(value, target, Use.ASSIGN, column), type);
   }
@@ -143,21 +181,34 @@ public final class Conversions {
 
   /** Casts to a built-in type. The result has no node. */
   public Operand cast(Operand operand, String typeName) throws StatementException {
-    ColumnType target = ColumnType.of(typeName);
+    return cast(operand, typeName, ColumnType.of(typeName));
+  }
+
+  /** Like the other method, with the narrow or the wide type of a name. */
+  public Operand cast(Operand operand, String typeName, ColumnType target)
+      throws StatementException {
     SqlType type = SqlType.of(target).declaredAs(typeName);
     if (operand.is(Kind.CUSTOM) && !type.is(Kind.TEXT)) {
-      return cast(context.representation(operand.type()).castTo(operand, target), typeName);
+      return cast(context.representation(operand.type()).castTo(operand, target), typeName, target);
+    } else if (target.isWide() && (operand.literal() != null || operand.is(Form.PARAMETER))) {
+      Operand wide = toWide(operand, target, Use.CAST, null);
+      return wide.at(null, wide.sql()).withConstant(wide.exact().sql());
     } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
       String constant = convert(operand, target, Use.CAST, null);
       return Operand.of(constant, type).marked().withConstant(constant);
-    } else if (target.equals(ColumnType.NUMERIC) && operand.is(Kind.DECIMAL)) {
+    } else if (target.narrowed().equals(ColumnType.NUMERIC) && operand.is(Kind.DECIMAL)) {
       context.parameters().restrict(operand, Rule.NO_FLOATING_POINT);
       return operand.at(null, "(" + operand.sql() + ")");
-    } else if (target.equals(ColumnType.NUMERIC) && operand.type().isInteger()) {
+    } else if (target.narrowed().equals(ColumnType.NUMERIC) && operand.type().isInteger()) {
       return Calculation.of(operand).toScale("round", 0).write(null, context.site().isPortable());
     }
     Operand value = approach(operand, type);
     boolean fits = value.is(Kind.NULL) || fits(value.type(), type, false);
+    if (target.isWide()) {
+      Operand exact = context.longDecimals().withAllDigits(value).exact();
+      return LongDecimals.ofComputed(
+          Operand.of("", type), fits ? exact.sql() : convert(exact, target, Use.CAST, null));
+    }
     return Operand.of(fits ? value.sql() : convert(value, target, Use.CAST, null), type).marked();
   }
 
@@ -191,7 +242,7 @@ public final class Conversions {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", target.withScale(0));
     } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
       useAsDate(operand);
-      return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);
+      return operand.marked("substr(" + LocalDay.of(operand, context) + ", 1, 10)", target);
     }
     return target.is(Kind.INTEGER) && isIncrement(operand) ? operand : withoutOverflow(operand);
   }
@@ -211,6 +262,18 @@ public final class Conversions {
         && sum.operand(0).form() == Form.COLUMN
         && sum.operand(1).form() == Form.NUMBER
         && sum.operand(1).name().chars().allMatch(Character::isDigit);
+  }
+
+  /** Reads PostgreSQL's spellings of an infinite floating-point number. */
+  private static Object orInfinity(Object literal, ColumnType target) {
+    if (target.kind() != ColumnType.Kind.REAL || !(literal instanceof String text)) {
+      return literal;
+    }
+    return switch (SqlNames.lower(text.strip())) {
+      case "infinity", "+infinity", "inf", "+inf" -> Double.POSITIVE_INFINITY;
+      case "-infinity", "-inf" -> Double.NEGATIVE_INFINITY;
+      default -> literal;
+    };
   }
 
   /**
@@ -263,15 +326,11 @@ public final class Conversions {
       restrictParameters(operand, ColumnType.TEXT, Use.CAST);
     }
     TypeErrors.refuseInterval(operand.type());
-    // A message is not stored, so it may lack trailing zeros.
-    if (!context.isInMessage()) {
-      TypeErrors.requireFixedScale(operand);
-    }
     int scale = Math.max(0, operand.type().scale());
-    String sql = context.longDecimals().digits(operand).sql();
+    String sql = operand.sql();
     return switch (operand.type().kind()) {
       case CUSTOM -> context.representation(operand.type()).toText(operand);
-      case DECIMAL -> operand.with("lockstep_digits(" + sql + ", " + scale + ")", SqlType.TEXT);
+      case DECIMAL -> operand.with(DecimalTexts.of(operand, context), SqlType.TEXT);
       case REAL -> operand.with("lockstep_real_text(" + sql + ")", SqlType.TEXT);
       case DYNAMIC ->
           operand.is(Form.PARAMETER)

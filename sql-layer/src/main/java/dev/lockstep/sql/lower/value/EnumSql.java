@@ -7,14 +7,15 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.SqlType;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Writes the SQL that depends on an enum's labels, and renews it in stored definitions after ALTER
- * TYPE. A label's rank is its position. Ranks are only compared and never stored, so a new label
- * changes no row and no index entry.
+ * TYPE. A label's rank is its position. Only companion indexes store ranks, so a new label changes
+ * no row.
  */
 public final class EnumSql {
   private static final String RANK = "rank of ";
@@ -24,6 +25,16 @@ public final class EnumSql {
 
   public static String rankOf(String label, EnumType type) {
     return "CASE " + label + " " + branches(RANK, type) + " END";
+  }
+
+  /** Returns the key of a label. Queries and companion indexes must spell it alike. */
+  public static String sortKey(String label, EnumType type) {
+    return TypeMarker.around(rankOf(label, type), SqlType.INTEGER);
+  }
+
+  /** Whether a stored definition computes the ranks of any enum. */
+  public static boolean hasRanks(String stored) {
+    return stored.contains("WHEN NULL THEN '" + RANK);
   }
 
   public static String labelOf(String rank, EnumType type) {

@@ -19,6 +19,6 @@ public final class EnumValues extends Representation {
   @Override
   public String sortKey(Operand operand) throws StatementException {
     EnumType declared = EnumTypes.declared(operand.type(), context.site().catalog());
-    return TypeMarker.around(EnumSql.rankOf(operand.sql(), declared), SqlType.INTEGER);
+    return EnumSql.sortKey(operand.sql(), declared);
   }
 }

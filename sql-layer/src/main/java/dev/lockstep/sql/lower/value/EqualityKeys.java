@@ -69,7 +69,7 @@ public final class EqualityKeys {
 
   /** Returns the key of a value, or the value itself if that will do. */
   public static Operand orValue(Operand value) {
-    return Objects.requireNonNullElse(of(value), value);
+    return Objects.requireNonNullElse(of(value), value.exact());
   }
 
   /**

@@ -25,7 +25,7 @@ public final class JsonForms {
     return document.with(isGroup ? "(" + form.sql() + ")" : form.sql(), document.type());
   }
 
-  static Operand spaced(Operand text) {
+  public static Operand spaced(Operand text) {
     return text.otherForms() instanceof Spaced form
         ? text.marked(form.sql(), SqlType.TEXT).with(form)
         : text;

@@ -3,14 +3,17 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.bind.tree.Relation;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.RangeType;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.JsonTypes;
+import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
@@ -58,7 +61,7 @@ public final class JsonValues extends Representation {
     } else if (operand.is(Kind.BOOLEAN)) {
       return context.conversions().toText(operand);
     }
-    return operand.type().isNumber() ? operand.with(operand.sql(), SqlType.TEXT) : operand;
+    return operand.type().isNumber() ? operand.with(operand.exact().sql(), SqlType.TEXT) : operand;
   }
 
   @Override
@@ -113,10 +116,16 @@ public final class JsonValues extends Representation {
       return as(context, JsonTypes.JSON, value).sql();
     } else if (value.literal() != null) {
       return Coercion.literal(Json.text(value.literal()));
+    } else if (value.isLong()) {
+      return DecimalTexts.withScale(value);
     } else if (context.zones().applyTo(value)) {
       return context.zones().call("lockstep_local_json", value.sql());
-    } else if (value.type().isInterval()) {
+    } else if (context.zones().applyToElements(value.type())) {
+      return context.zones().call("lockstep_local_jsons", value.sql());
+    } else if (value.type().isInterval() || value.type().custom() == RangeType.TSTZRANGE) {
       return of(context, Operand.of(context.conversions().toText(value).sql(), SqlType.TEXT));
+    } else if (hasOwnScales(value, context.site())) {
+      return "('[' || lockstep_array_join(%s, ',', 'null') || ']')".formatted(value.sql());
     } else if (value.is(Kind.DYNAMIC)) {
       context.parameters().restrict(value, ParameterCheck.Rule.NO_TYPED_VALUE);
     }
@@ -124,6 +133,18 @@ public final class JsonValues extends Representation {
         .formatted(
             Padding.withPadding(value).sql(),
             Coercion.literal(value.type().toConversionTarget().sql()));
+  }
+
+  /**
+   * Whether a value is an array whose items have their own trailing zeros, which {@code
+   * lockstep_json_of} would drop. An index keeps the SQL of earlier releases.
+   */
+  private static boolean hasOwnScales(Operand value, Site site) {
+    return value.is(Kind.CUSTOM)
+        && value.type().custom() instanceof ArrayType array
+        && array.element().equals(ColumnType.NUMERIC)
+        && site.destination() != Site.Destination.TABLE
+        && !site.isStored();
   }
 
   /** Returns the JSON text of a whole row. */
@@ -137,7 +158,10 @@ public final class JsonValues extends Representation {
         String name = Words.name(row.alias()) + "." + Words.name(column.name());
         TypeErrors.refuseInterval(column.type());
         members.add(Coercion.literal(separator + Json.quoted(column.name()) + ":"));
-        members.add("ifnull(" + of(context, Operand.of(name, column)) + ", 'null')");
+        members.add(
+            "ifnull("
+                + of(context, context.longDecimals().ofStored(Operand.of(name, column)))
+                + ", 'null')");
         isMissing.add(name + " IS NULL");
         separator = ",";
       }

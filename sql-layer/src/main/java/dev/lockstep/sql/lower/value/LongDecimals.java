@@ -1,40 +1,39 @@
 package dev.lockstep.sql.lower.value;
 
 import dev.lockstep.sql.bind.tree.Bound;
+import dev.lockstep.sql.bind.tree.Meaning;
+import dev.lockstep.sql.bind.tree.Reference;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.Decimals;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.WideDecimal;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.Site.Destination;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import java.math.BigDecimal;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Hands on decimals that may have more digits than SQLite can hold. The SQL of such an operand
- * fails for a long value, but its {@link Calculation} has all digits. Stored expressions never use
- * the forms of this class, so that their SQL stays the same.
+ * Gives each decimal that may be long its {@linkplain Operand#wide wide form}. A place that can
+ * take all digits asks for that form. Any other gets a number or an error, and so never misreads a
+ * text.
+ *
+ * <p>During an upgrade, the SQL calls only the functions that all replicas have.
  */
 public final class LongDecimals {
-  private static final Set<String> BY_SIGN = Set.of("=", "==", "<>", "!=", "<", "<=", ">", ">=");
-  private static final BigDecimal HUGE = BigDecimal.TEN.pow(Decimals.DIGITS_MAX);
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
-  private static final Calculation DECIMAL_ONE = Calculation.constant(BigDecimal.ONE);
 
   /**
    * A total of few decimal places as one sum of units, which is faster than the exact one. It
    * overflows only if its digits before the point leave no room for a fraction.
-   *
-   * @param ofLimbs the exact total, with a units form if the rule of integer arithmetic applies
    */
-  public record PlainSum(Calculation calculation, Calculation ofLimbs)
-      implements Operand.OtherForms {}
+  public record PlainSum(Calculation calculation) implements Operand.OtherForms {}
 
   private final Context context;
 
@@ -42,34 +41,158 @@ public final class LongDecimals {
     this.context = context;
   }
 
+  /** Whether all computed decimals keep their digits at a site. */
   public static boolean areKeptAt(Site site) {
-    return site.destination() == Destination.STATEMENT;
+    if (site.isStored()) {
+      return false;
+    }
+    return site.dialect().isInUpgrade()
+        ? site.destination() == Destination.STATEMENT
+        : site.destination() != Destination.TABLE;
   }
 
-  /** Whether a value may be too long, and other SQL may take its place. */
-  public boolean isLong(Operand value) {
+  /**
+   * Whether the value of a node keeps its digits. Without a wide column, an index or a constraint
+   * has the SQL of earlier releases, which other programs can evaluate.
+   */
+  public static boolean areKeptAt(Site site, Bound node) {
+    return areKeptAt(site) || (!site.dialect().isInUpgrade() && readsWideColumn(node));
+  }
+
+  /** Whether an expression has a column, or a lowered part, that may hold long values. */
+  public static boolean readsWideColumn(Bound node) {
+    return node.contains(
+        part ->
+            part.type().isWide()
+                && (part.meaning() instanceof Reference
+                    || part.meaning() instanceof Meaning.Lowered));
+  }
+
+  private boolean isInUpgrade() {
+    return context.site().dialect().isInUpgrade();
+  }
+
+  /** Takes SQL that gives a value as columns of its type hold it. */
+  public Operand ofStored(Operand stored) {
+    if (!stored.type().isWide() || (isInUpgrade() && !areKeptAt(context.site()))) {
+      return stored;
+    }
+    Bound node = stored.node();
+    return ofWide(stored, node == null || (node.is(Form.COLUMN) && !isComputedTwice(node)));
+  }
+
+  /** Takes SQL that computes a {@link WideDecimal}, and marks its type. */
+  public static Operand ofComputed(Operand value, String sql) {
+    return ofWide(value.with(TypeMarker.aroundWide(sql, value.type()), value.type()), false);
+  }
+
+  /** Takes SQL that gives a {@link WideDecimal}. Only cheap SQL is written several times. */
+  static Operand ofWide(Operand value, boolean isCheap) {
+    String sql = value.sql();
+    // A quotient may be rounded, but not what a table holds or a client has given.
+    boolean isGiven = isTableColumn(value) || Parameters.numberOf(sql) > 0;
+    String number =
+        "lockstep_number('%s', %s)"
+            .formatted(value.type().scale() < 0 && !isGiven ? "q" : "d", sql);
+    Operand wide = value.withWide(sql).with(Calculation.ofWide(sql, value.type(), isCheap));
+    return wide.at(
+        value.node(),
+        TypeMarker.around(isCheap ? ifText(wide, number, sql) : number, value.type()));
+  }
+
+  /** SQLite copies a subquery's expression into each use, so a chain would grow exponentially. */
+  private static boolean isComputedTwice(Bound column) {
+    return column.ungrouped().meaning() instanceof Reference name
+        && name.column().lineage().values().stream().anyMatch(RowRules::readsComputed);
+  }
+
+  /** Whether a value is a column of a table, perhaps through views and subqueries. */
+  static boolean isTableColumn(Operand value) {
+    return value.node() == null ? value.column() != null : StoredColumn.of(value.bound()) != null;
+  }
+
+  /** Adds the wide form to the value of a node, if it is a long literal or may become long. */
+  public Operand complete(Operand value) throws StatementException {
     Calculation calculation = value.calculation();
-    return calculation != null
-        && areKeptAt(context.site())
-        && Calculation.mayBeLong(calculation.type())
-        && !value.isQuotient()
-        && !mayBeIndexed(value, calculation);
+    if (value.isLong() || value.node() == null) {
+      return value;
+    } else if (value.is(Form.NUMBER)
+        && value.is(Kind.REAL)
+        && value.sql().length() > WideDecimal.DIGITS_MAX) {
+      throw TypeErrors.invalid(WideDecimal.tooLong());
+    } else if (value.literal() != null) {
+      return areKeptAt(context.site()) ? ofLiteral(value) : value;
+    }
+    boolean isKept =
+        calculation != null
+            && calculation.type().hasManyDigits()
+            && areKeptAt(context.site(), value.bound())
+            && !(value.isQuotient() && context.site().dialect().roundsQuotients())
+            && !(isInUpgrade() && value.isVolatile())
+            && !mayBeIndexed(value.bound(), calculation);
+    return isKept ? withAllDigits(value) : value;
+  }
+
+  /** Adds the wide form to a long literal, which SQLite would round. */
+  static Operand ofLiteral(Operand value) throws StatementException {
+    if (!(value.literal() instanceof BigDecimal literal) || WideDecimal.isShort(literal)) {
+      return value;
+    }
+    try {
+      return withWide(value, Coercion.literal(WideDecimal.stored(literal)));
+    } catch (InvalidValueException e) {
+      throw TypeErrors.invalid(e);
+    }
+  }
+
+  /** Adds the wide form to the result of a calculation, wherever it stands. */
+  Operand withAllDigits(Operand value) {
+    Calculation calculation = value.calculation();
+    return calculation == null || value.isLong() || !calculation.type().hasManyDigits()
+        ? value
+        : value.withWide(wide(calculation));
+  }
+
+  /** Gives a value the wide form that some SQL computes. */
+  public static Operand withWide(Operand value, String sql) {
+    return value.withWide(TypeMarker.aroundWide(sql, value.type()));
+  }
+
+  private String wide(Calculation exact) {
+    String slow = call(exact, "value");
+    if (isInUpgrade()) {
+
+      slow =
+          ("CASE WHEN length(trim(replace(%1$s, '.', ''), '-0')) > %2$s"
+                  + " AND CAST(CAST(%1$s AS INTEGER) AS TEXT) <> %1$s"
+                  + " THEN %1$s ELSE lockstep_number('d', %1$s) END")
+              .formatted(exact.unrounded("digits"), Decimals.DIGITS_MAX);
+    }
+    return TypeMarker.aroundWide(exact.ifLong(slow), exact.type());
+  }
+
+  /** Returns a call of {@code lockstep_exact()} that rounds what the client expects rounded. */
+  String call(Calculation exact, String ending) {
+    boolean rounds =
+        context.site().dialect().roundsQuotients()
+            && (exact.type().scale() < 0 || exact.formula().contains("q"));
+    return exact.callFor(rounds ? "rounded " + ending : ending);
   }
 
   /**
    * Whether an index may hold the value, which SQLite only searches for the same SQL. The values in
-   * an index are short. Units have other SQL there in any case.
+   * such an index are short. Units have other SQL there in any case.
    */
-  private boolean mayBeIndexed(Operand value, Calculation calculation) {
-    Bound node = value.node();
-    if (node == null
-        || calculation.units() != null
+  private boolean mayBeIndexed(Bound node, Calculation calculation) {
+    if (calculation.units() != null
+        || context.computesResults()
         || !Operand.isRepeatable(node)
+        || readsWideColumn(node)
         || node.contains(part -> part.meaning().isAggregate())) {
       return false;
     }
     try {
-      return context.site().catalog().indexesWith("'" + calculation.formula()).stream()
+      return context.site().catalog().indexesWith("'" + calculation.plainFormula()).stream()
           .map(SqlNames::lower)
           .anyMatch(
               index ->
@@ -82,165 +205,95 @@ public final class LongDecimals {
     }
   }
 
-  /** Returns a long value as a text, which only Lockstep's functions of decimals can read. */
-  public Operand digits(Operand value) {
-    if (!isLong(value)) {
-      return value;
+  /** Returns a result of a query as a column of the given type holds it. */
+  public Operand asResult(Operand value, SqlType type) {
+    boolean staysRounded = isInUpgrade() && type.scale() < 0 && value.column() == null;
+    if (!value.isLong() || !type.isWide() || staysRounded) {
+      return value.withWide(null);
     }
-    Calculation exact = Calculation.of(value);
-    return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
+    return value.otherForms() instanceof PlainSum sum
+        ? value.withWide(wide(sum.calculation())).exact()
+        : value.exact();
   }
 
-  /** Returns a long value of a fixed scale as the result of a subquery. */
-  public Operand digitsOfColumn(Operand value) {
-    Calculation exact = faster(value);
-    return value.with(exact.ifLong(exact.unrounded("digits")), value.type());
-  }
-
-  /** Returns the value of a column that holds {@link #digitsOfColumn}. */
-  public static Operand ofColumn(Operand column) {
-    String sql =
-        "CASE WHEN typeof(%1$s) = 'text' THEN lockstep_number('d', %1$s) ELSE %1$s END"
-            .formatted(column.sql());
-    return column
-        .at(column.node(), TypeMarker.around(sql, column.type()))
-        .with(Calculation.ofDigitColumn(column.sql(), column.type()));
-  }
-
-  private static Calculation faster(Operand value) {
+  /** Returns the calculation that is fastest for a result or a sort key. */
+  static Calculation faster(Operand value) {
     return value.otherForms() instanceof PlainSum sum ? sum.calculation() : Calculation.of(value);
-  }
-
-  /** Returns the exact calculation, in the form that is fastest to compare. */
-  private static Calculation compared(Operand value) {
-    return value.otherForms() instanceof PlainSum sum ? sum.ofLimbs() : Calculation.of(value);
   }
 
   /** Returns a long value as the nearest floating-point number. */
   public Operand nearestReal(Operand value) {
-    return isLong(value) ? value.marked(nearestReal(Calculation.of(value)), SqlType.REAL) : value;
-  }
-
-  private static String nearestReal(Calculation exact) {
-    return exact.ifLong(asReal(exact));
-  }
-
-  private static String asReal(Calculation exact) {
-    return exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call();
-  }
-
-  /** Returns two keys that sort by the first 30 digits, or none if the value will do. */
-  public List<String> sortKeys(Operand value) {
-    // A window's RANGE takes only one key, which must be a whole number.
-    if (!isLong(value) || value.type().scale() == 0 || value.isVolatile()) {
-      return List.of();
-    }
-    Calculation exact = faster(value);
-    Calculation head = Calculation.ofDigits(asReal(exact));
-    String rest = "CAST(" + exact.apply("-", head).unrounded("digits") + " AS REAL)";
-    return List.of(nearestReal(exact), exact.ifLong(rest, "0"));
-  }
-
-  /**
-   * Returns the difference of two computed sides and 0, which compare alike. Returns null if the
-   * comparison has another form. A column must stay alone, so that its index is searched.
-   */
-  @Nullable List<Operand> asDifference(String operator, List<Operand> sides) {
-    if (sides.size() != 2
-        || !BY_SIGN.contains(operator)
-        || !sides.stream().allMatch(LongDecimals::isComputedExactly)
-        || sides.stream().allMatch(side -> side.type().scale() < 0)
-        || sides.stream().noneMatch(this::isLong)) {
-      return null;
-    }
-    Calculation difference = compared(sides.get(0)).apply("-", compared(sides.get(1)));
-    String sign = difference.ifOverflowing("CAST(" + difference.unrounded("digits") + " AS REAL)");
-    return List.of(sides.get(0).with(sign, SqlType.REAL), sides.get(1).with("0", SqlType.REAL));
-  }
-
-  private static boolean isComputedExactly(Operand side) {
-    return (side.is(Kind.DECIMAL) || side.is(Kind.INTEGER))
-        && (side.calculation() != null || side.literal() != null);
-  }
-
-  /** Prepares the converted operands of a comparison of the first with each of the others. */
-  List<Operand> comparable(List<Operand> sides) {
-    List<Operand> prepared = new ArrayList<>();
-    for (int i = 0; i < sides.size(); i++) {
-      Operand side = sides.get(i);
-      prepared.add(
-          isLong(side)
-              ? comparable(side, i == 0 ? sides.subList(1, sides.size()) : sides.subList(0, 1))
-              : side);
-    }
-    return prepared;
-  }
-
-  /**
-   * A long value gives a number between the two nearest short ones. That cannot be told from
-   * another long value, nor be found by its own rounding. So such a tie takes the usual SQL, which
-   * fails or rounds.
-   */
-  private Operand comparable(Operand value, List<Operand> others) {
-    if (others.stream().allMatch(other -> other.is(Kind.REAL))) {
-      return nearestReal(value);
-    }
-    Calculation exact = Calculation.of(value);
-    boolean mayBeRounded = value.type().scale() < 0;
-    List<Operand> rivals =
-        others.stream()
-            .filter(other -> other.type().scale() < 0 || other.adapts() || isLong(other))
-            .filter(other -> mayBeRounded || other.column() == null)
-            .toList();
-    if (!rivals.isEmpty()
-        && (value.isVolatile() || !rivals.stream().allMatch(LongDecimals::canRepeat))) {
+    if (!value.isLong() || value.literal() != null) {
       return value;
     }
-    String between = exact.unrounded("comparand");
-    if (!rivals.isEmpty()) {
-      String list =
-          rivals.stream()
-              .map(
-                  other ->
-                      isLong(other) ? Calculation.of(other).unrounded("comparand") : other.sql())
-              .collect(Collectors.joining(", ", " IN (", ")"));
-      String tie =
-          between
-              + list
-              + (mayBeRounded ? " OR " + exact.apply("/", DECIMAL_ONE).call() + list : "");
-      between = "CASE WHEN %s THEN %s ELSE %s END".formatted(tie, exact.call(), between);
-    }
-    return value.marked(compared(value).ifLong(unlessHuge(value, others, between)), value.type());
+    Calculation exact = Calculation.of(value);
+    String real = exact.then(FLOAT_ONE, "*", SqlType.REAL, null).call();
+    return value.marked(
+        isPlain(value) ? ifText(value, real, value.exact().sql()) : exact.ifLong(real),
+        SqlType.REAL);
+  }
+
+  /** Whether the wide form is a column or a parameter, which is cheap to test. */
+  public static boolean isPlain(Operand value) {
+    Calculation calculation = value.calculation();
+    return calculation != null
+        && calculation.repeatable()
+        && value.isLong()
+        && calculation.arguments().equals(List.of(value.exact().sql()))
+        && !calculation.formula().contains(" ");
+  }
+
+  /** Chooses by the form of a value. In SQLite, every text is greater than every number. */
+  public static String ifText(Operand value, String ofText, String ofNumber) {
+    return "CASE WHEN %s >= '' THEN %s ELSE %s END"
+        .formatted(value.exact().sql(), ofText, ofNumber);
   }
 
   /**
-   * No number lies between two huge integers. But a huge value that is far from the others may as
-   * well be a floating-point number.
+   * Returns a value for a column of 15 digits. Earlier releases have rounded a quotient in an
+   * aggregate or a subquery, so that it fitted.
+   *
+   * @param rounded the value with the column's scale
    */
-  private String unlessHuge(Operand value, List<Operand> others, String between) {
-    Calculation exact = Calculation.of(value);
-    List<Operand> huge = others.stream().filter(other -> mayBeHuge(other.type())).toList();
-    if (!mayBeHuge(exact.type())
-        || value.isVolatile()
-        || !huge.stream().allMatch(LongDecimals::canRepeat)) {
-      return between;
-    }
-    String real = asReal(exact);
-    StringBuilder test = new StringBuilder("abs(" + real + ") >= " + HUGE);
-    for (Operand other : huge) {
-      test.append(
-          " AND coalesce(abs((%s) / %s - 1) > 1e-13, 1)".formatted(nearestReal(other).sql(), real));
-    }
-    return "CASE WHEN %s THEN %s ELSE %s END".formatted(test, real, between);
+  Operand forNarrowColumn(Operand original, Operand rounded) {
+    Calculation calculation = rounded.calculation();
+    boolean wasRounded =
+        original.isLong()
+            && original.type().scale() < 0
+            && !isInUpgrade()
+            && !isTableColumn(original)
+            && (original.node() == null
+                || original
+                    .bound()
+                    .contains(
+                        part ->
+                            part.type().scale() < 0
+                                && (part.isSubquery()
+                                    || part.meaning().isAggregate()
+                                    || (part.meaning() instanceof Reference
+                                        && !RowRules.isColumn(part)))));
+    return wasRounded && calculation != null && rounded.type().scale() > 0
+        ? rounded.marked(
+            "lockstep_number('q', %s)".formatted(calculation.callFor("value")), rounded.type())
+        : rounded;
   }
 
-  private static boolean mayBeHuge(SqlType type) {
-    return type.magnitude().compareTo(HUGE) >= 0;
-  }
+  /**
+   * Returns a value for a wide column. No affinity turns 5.0 into 5 there, so a value whose form is
+   * not certain loses its type, and will be converted.
+   */
+  Operand forWideColumn(Operand value) {
+    Calculation exact = value.calculation();
+    if (value.type().isInteger() || !value.is(Kind.DECIMAL)) {
+      return value;
+    } else if (value.column() != null && isTableColumn(value)) {
+      return value.with(value.exact().sql(), value.type());
+    } else if (exact == null) {
+      return value.with(value.exact().sql(), SqlType.NUMERIC);
+    }
 
-  /** Whether a side can be tested in the other one, exactly and without the loss of an index. */
-  private static boolean canRepeat(Operand side) {
-    boolean isRoundedBySqlite = side.literal() instanceof BigDecimal && side.type().scale() < 0;
-    return side.node() != null && side.column() == null && !side.isVolatile() && !isRoundedBySqlite;
+    return value.with(
+        TypeMarker.aroundWide(exact.ifLongOrWhole(call(exact, "value")), value.type()),
+        exact.type());
   }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param column {@code table.column} if the expression is a column
  * @param constant for a cast of a literal or parameter, the SQL of the converted value alone
  * @param otherForms further SQL for the same value, which some enclosing operators prefer
+ * @param wide for a decimal that may be long, the SQL of its {@code WideDecimal}. The usual SQL
+ *     gives a number, and so fails for a long value, or rounds a quotient
  */
 public record Operand(
     @Nullable Bound node,
@@ -30,7 +32,8 @@ public record Operand(
     @Nullable Calculation calculation,
     @Nullable String column,
     @Nullable String constant,
-    @Nullable OtherForms otherForms)
+    @Nullable OtherForms otherForms,
+    @Nullable String wide)
     implements Typed {
   /** Bounds the SQL that may be written twice, or nested expressions would grow exponentially. */
   public static final int REPEATED_CHARACTERS_MAX = 1000;
@@ -39,7 +42,13 @@ public record Operand(
   public interface OtherForms {}
 
   public Operand(@Nullable Bound node, String sql, SqlType type) {
-    this(node, sql, type, null, null, null, null);
+    this(node, sql, type, null, null, null, null, null);
+  }
+
+  /** Returns a value that is compared as a column is. */
+  public static Operand ofColumn(
+      @Nullable Bound node, String sql, SqlType type, @Nullable String label) {
+    return new Operand(node, sql, type, null, label, null, null, null);
   }
 
   public static Operand of(String sql, SqlType type) {
@@ -48,7 +57,7 @@ public record Operand(
 
   /** Returns a column that the statement does not name, as with {@code SELECT *}. */
   public static Operand of(String sql, Relation.Column column) {
-    return new Operand(null, sql, column.type(), null, column.label(), null, null);
+    return ofColumn(null, sql, column.type(), column.label());
   }
 
   /** Returns the node of a value that is written in the statement. */
@@ -58,7 +67,7 @@ public record Operand(
 
   /** Returns the same value as another node, such as the parentheses around this one. */
   public Operand at(@Nullable Bound other, String text) {
-    return new Operand(other, text, type, calculation, column, constant, otherForms);
+    return new Operand(other, text, type, calculation, column, constant, otherForms, wide);
   }
 
   /** Returns another value in the place of this one. */
@@ -67,19 +76,33 @@ public record Operand(
   }
 
   public Operand with(Calculation origin) {
-    return new Operand(node, sql, type, origin, column, constant, otherForms);
+    return new Operand(node, sql, type, origin, column, constant, otherForms, wide);
   }
 
   public Operand with(OtherForms forms) {
-    return new Operand(node, sql, type, calculation, column, constant, forms);
+    return new Operand(node, sql, type, calculation, column, constant, forms, wide);
   }
 
   public Operand withConstant(@Nullable String text) {
-    return new Operand(node, sql, type, calculation, column, text, otherForms);
+    return new Operand(node, sql, type, calculation, column, text, otherForms, wide);
   }
 
   public Operand withType(SqlType other) {
-    return new Operand(node, sql, other, calculation, column, constant, otherForms);
+    return new Operand(node, sql, other, calculation, column, constant, otherForms, wide);
+  }
+
+  Operand withWide(@Nullable String text) {
+    return new Operand(node, sql, type, calculation, column, constant, otherForms, text);
+  }
+
+  /** Whether this is a decimal that may have more digits than SQLite's numbers. */
+  public boolean isLong() {
+    return wide != null;
+  }
+
+  /** Returns the value with SQL that loses no digits, for a place that takes long decimals. */
+  public Operand exact() {
+    return wide == null ? this : at(node, wide);
   }
 
   /** Like {@link #with(String, SqlType)}, inside a {@link TypeMarker}. */
@@ -111,7 +134,9 @@ public record Operand(
     return node != null && node.isArrayOfParameters();
   }
 
-  /** Whether this is decimal arithmetic with a division, which is rounded to 15 digits. */
+  /**
+   * Whether this is decimal arithmetic with a division, which the usual SQL rounds to 15 digits.
+   */
   public boolean isQuotient() {
     return calculation != null
         && type.scale() < 0
@@ -121,7 +146,9 @@ public record Operand(
 
   /** Returns a quotient without its rounding to 15 digits, whose errors would add up. */
   public Operand withAllDigits() {
-    return calculation != null && isQuotient() ? with(calculation.unrounded("digits"), type) : this;
+    return calculation != null && isQuotient() && !isLong()
+        ? with(calculation.unrounded("digits"), type)
+        : exact();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.sql.lower.value;
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.FloatForms;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCheck.Rule;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
@@ -95,6 +96,28 @@ public final class Parameters {
     }
     occurrence.coercion = new ParameterCoercion(occurrence.number, type, use, column);
     return true;
+  }
+
+  /** Converts the parameters of an expression to narrow decimals, in place of wide ones. */
+  void narrow(Bound expression) {
+    for (Occurrence each : occurrencesIn(expression)) {
+      ParameterCoercion old = each.coercion;
+      if (old != null) {
+        each.coercion =
+            new ParameterCoercion(old.number(), old.type().narrowed(), old.use(), old.column());
+      }
+    }
+  }
+
+  /** Converts the Floats that are bound for an expression to the values of their literals. */
+  void storeFloatsAsLiterals(Bound expression) {
+    for (Occurrence each : occurrencesIn(expression)) {
+      ParameterCoercion old = each.coercion;
+      if (old != null && old.type().equals(ColumnType.REAL)) {
+        each.coercion =
+            new ParameterCoercion(old.number(), FloatForms.AS_LITERAL, old.use(), old.column());
+      }
+    }
   }
 
   /** Takes back the conversion of a parameter. */

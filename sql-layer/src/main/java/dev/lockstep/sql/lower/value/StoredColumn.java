@@ -41,6 +41,17 @@ public record StoredColumn(String table, String name) {
     return isIndexedIn(expression, context, index -> true);
   }
 
+  /** Whether an inverted index reads a column of the expression. */
+  public static boolean isInvertedIn(Bound expression, Context context) {
+    return expression.contains(
+        part -> {
+          StoredColumn column = of(part);
+          return column != null
+              && context.indexes().invertedOf(column.table).stream()
+                  .anyMatch(index -> index.reads(column.name));
+        });
+  }
+
   /** Whether an index that passes a test reads a column of the expression. */
   public static boolean isIndexedIn(Bound expression, Context context, Predicate<TableIndex> test) {
     return expression.contains(

@@ -14,6 +14,15 @@ import dev.lockstep.sql.type.SqlType.Kind;
 public final class TypeMarker {
   private TypeMarker() {}
 
+  /** Marks SQL that gives a {@code WideDecimal}, which no cast leaves as it is. */
+  static String aroundWide(String sql, SqlType type) {
+    return "ifnull("
+        + sql
+        + ", "
+        + around("NULL", type).replace("LOCKSTEP_", MarkedTypes.WIDE_PREFIX)
+        + ")";
+  }
+
   public static String around(String sql, SqlType type) {
     if (type.is(Kind.CUSTOM)) {
       return "CAST("

@@ -1,19 +1,30 @@
 package dev.lockstep.sql.lower.value;
 
+import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.ZoneFunctions;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.runtime.value.RangeType;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import dev.lockstep.sql.runtime.value.Timestamps;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
+import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.Typed;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +48,43 @@ public final class Zones {
     return apply() && value.type().hasZone();
   }
 
+  /**
+   * Whether a type is an array of instants that is shown in the session's zone. In a check, an
+   * index or a generated column it stays in UTC, as the rows and keys of earlier releases have it.
+   */
+  boolean applyToElements(SqlType type) {
+    Site site = context.site();
+    return apply()
+        && type.is(Kind.CUSTOM)
+        && type.custom() instanceof ArrayType array
+        && SqlType.of(array.element()).hasZone()
+        && site.destination() != Site.Destination.TABLE
+        && !site.isStored()
+        && !site.dialect().isInUpgrade();
+  }
+
+  /** Returns SQL for an array whose items are those that a client sees. */
+  public String shownArray(String array, SqlType type) throws StatementException {
+    return applyToElements(type) ? call("lockstep_local_texts", array) : array;
+  }
+
+  /** Whether this place, an index or a generated column, may not depend on any session's zone. */
+  public boolean areRefused() {
+    return context.site().destination() == Site.Destination.TABLE
+        && (!context.isCheck() || context.site().catalog().options().definingZone() == null);
+  }
+
   /** Returns a call of one of the {@code ZoneFunctions}. */
   public String call(String function, String... arguments) throws StatementException {
-    if (context.site().destination() == Site.Destination.TABLE) {
+    ZoneId fixed = context.site().catalog().options().definingZone();
+    if (context.isCheck() && fixed != null) {
+      return Stream.of(
+              Stream.of(Coercion.literal(function)),
+              Stream.of(arguments),
+              Stream.of(Coercion.literal(ZoneRulesText.of(fixed.getRules()))))
+          .flatMap(part -> part)
+          .collect(Collectors.joining(", ", ZoneFunctions.IN_ZONE + "(", ")"));
+    } else if (areRefused()) {
       throw Refusal.of(
           Refusal.INVALID_DEFINITION,
           "an index or a generated column cannot depend on the session's time zone; name the zone,"
@@ -81,7 +126,7 @@ public final class Zones {
    */
   public String unlessUtc(Operand instant, @Nullable String inUtc, String usual) {
     return inUtc != null && maySkip(instant) && context.applies(RewriteRule.UTC_SESSION)
-        ? "CASE WHEN lockstep_in_utc() THEN " + inUtc + " ELSE " + usual + " END"
+        ? ifUtc(inUtc, usual)
         : usual;
   }
 
@@ -102,8 +147,8 @@ public final class Zones {
     SqlType type = SqlType.of(target);
     if (!apply() || value.is(Kind.NULL)) {
       return value.sql();
-    } else if (holdsInstants(type) && !holdsInstants(value.type())) {
-      return call("lockstep_instants", value.sql());
+    } else if (readerOf(type) != null && readerOf(value.type()) == null) {
+      return call(Objects.requireNonNull(readerOf(type)), value.sql());
     } else if (!value.type().isUntyped() || !type.hasDate()) {
       return toward(value, type).sql();
     }
@@ -112,10 +157,14 @@ public final class Zones {
         : "lockstep_without_offset(" + value.sql() + ")";
   }
 
-  private static boolean holdsInstants(SqlType type) {
-    return type.is(Kind.CUSTOM)
-        && type.custom() instanceof ArrayType array
-        && array.element().variant() == ColumnType.Variant.WITH_ZONE;
+  /** Returns the function that reads the instants in an array or a range, or null. */
+  private static @Nullable String readerOf(SqlType type) {
+    if (type.is(Kind.CUSTOM) && type.custom() instanceof ArrayType array) {
+      return array.element().variant() == ColumnType.Variant.WITH_ZONE
+          ? "lockstep_instants"
+          : array.element().custom() == RangeType.TSTZRANGE ? "lockstep_instant_ranges" : null;
+    }
+    return type.custom() == RangeType.TSTZRANGE ? "lockstep_instant_range" : null;
   }
 
   /** Returns a literal without the offset that a type ignores. */
@@ -127,19 +176,20 @@ public final class Zones {
   }
 
   /**
-   * Returns the SQL of a literal that becomes an instant or an array of them, or null if its
-   * converted value will do. The literals of an index are in UTC.
+   * Returns the SQL of a literal that becomes an instant, or an array or range of them, or null if
+   * its converted value will do.
    */
   @Nullable String ofLiteral(Object literal, Object converted, ColumnType target)
       throws StatementException {
     SqlType type = SqlType.of(target);
-    if (!apply()
-        || context.site().destination() == Site.Destination.TABLE
-        || !(literal instanceof String text)) {
+    if (!apply() || !(literal instanceof String text)) {
       return null;
-    } else if (holdsInstants(type) && !converted.equals("{}")) {
-      return Coercion.call(
-          call("lockstep_instants", Coercion.literal(text)), type.customType(), Use.CAST, null);
+    } else if (context.site().destination() == Site.Destination.TABLE) {
+      return inDefiningZone(text, converted, target);
+    }
+    String reader = readerOf(type);
+    if (reader != null && !converted.equals("{}")) {
+      return Coercion.call(call(reader, Coercion.literal(text)), type.customType(), Use.CAST, null);
     } else if (!type.hasZone()) {
       return null;
     }
@@ -151,6 +201,26 @@ public final class Zones {
     Site.Destination place = context.site().destination();
     boolean isKept = place == Site.Destination.VIEW || place == Site.Destination.TRIGGER;
     return isKept ? TypeMarker.around(sql, type) : null;
+  }
+
+  /** Reads the literal of a check or an index once, as PostgreSQL does. */
+  private @Nullable String inDefiningZone(String literal, Object inUtc, ColumnType target)
+      throws StatementException {
+    ZoneId fixed = context.site().catalog().options().definingZone();
+    SqlType type = SqlType.of(target);
+    if (fixed == null || !(type.hasZone() || readerOf(type) != null)) {
+      return null;
+    }
+    SessionZone zone =
+        new SessionZone(
+            second -> fixed.getRules().getOffset(Instant.ofEpochSecond(second)).getTotalSeconds());
+    try {
+      Object value = Coercion.comparand(zone.prepare(literal, target), target, null);
+      // Without the marker, the stored text would pass for a local time in a later translation.
+      return value.equals(inUtc) ? null : TypeMarker.around(Coercion.literal(value), type);
+    } catch (InvalidValueException e) {
+      throw TypeErrors.invalid(e);
+    }
   }
 
   /**
@@ -179,8 +249,21 @@ public final class Zones {
     if (!applyTo(side)) {
       return side;
     }
-    return kind == Kind.DATE
-        ? side.marked(call("lockstep_local_date_comparand", side.sql()), SqlType.DATE)
-        : side.marked(call("lockstep_local_comparand", side.sql()), SqlType.TIMESTAMP);
+    boolean isDate = kind == Kind.DATE;
+    String sql =
+        call(isDate ? "lockstep_local_date_comparand" : "lockstep_local_comparand", side.sql());
+    if (side.node() != null
+        && side.isRepeatable()
+        && side.bound().contains(part -> part.meaning() instanceof Reference)
+        && !RowRules.readsComputed(side.bound())
+        && context.applies(RewriteRule.UTC_SESSION)) {
+      // Without its midnight, a time with a fraction still sorts between two dates.
+      sql = ifUtc(isDate ? "replace(" + side.sql() + ", ' 00:00:00', '')" : side.sql(), sql);
+    }
+    return side.marked(sql, isDate ? SqlType.DATE : SqlType.TIMESTAMP);
+  }
+
+  private static String ifUtc(String inUtc, String usual) {
+    return "CASE WHEN lockstep_in_utc() THEN " + inUtc + " ELSE " + usual + " END";
   }
 }

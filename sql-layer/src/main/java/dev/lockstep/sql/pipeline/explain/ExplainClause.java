@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline.explain;
 
+import dev.lockstep.sql.pipeline.statement.PlanRequest.Format;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param statement the text that follows
  */
-public record ExplainClause(boolean analyze, boolean verbose, String statement) {
+public record ExplainClause(boolean analyze, boolean verbose, Format format, String statement) {
   private static final Set<String> VERBS =
       Set.of("SELECT", "WITH", "VALUES", "TABLE", "INSERT", "REPLACE", "UPDATE", "DELETE", "MERGE");
 
@@ -38,22 +39,21 @@ public record ExplainClause(boolean analyze, boolean verbose, String statement) 
     boolean verbose = shape.word(next).equals("VERBOSE");
     next += verbose ? 1 : 0;
     return (next > 1 || includesPlain) && beginsStatement(shape, next)
-        ? new ExplainClause(analyze, verbose, textFrom(shape, next))
+        ? new ExplainClause(analyze, verbose, Format.TEXT, textFrom(shape, next))
         : null;
   }
 
   private static ExplainClause withOptions(StatementShape shape) throws StatementException {
     boolean analyze = false;
     boolean verbose = false;
+    Format format = Format.TEXT;
     int at = 1;
     do {
       String option = shape.word(at + 1);
       boolean hasValue = !shape.isSymbol(at + 2, ',') && !shape.isSymbol(at + 2, ')');
       String value = hasValue ? SqlNames.upper(shape.text(at + 2)) : "TRUE";
       if (option.equals("FORMAT")) {
-        if (!value.equals("TEXT")) {
-          throw Refusal.unsupported("EXPLAIN has only the format TEXT");
-        }
+        format = format(value);
       } else if (isAnalyze(option)) {
         analyze = isOn(option, value);
       } else if (option.equals("VERBOSE")) {
@@ -67,7 +67,14 @@ public record ExplainClause(boolean analyze, boolean verbose, String statement) 
     if (!shape.isSymbol(at, ')') || !beginsStatement(shape, at + 1)) {
       throw Refusal.of(Refusal.SYNTAX, "only a query or a change of rows has a plan");
     }
-    return new ExplainClause(analyze, verbose, textFrom(shape, at + 1));
+    return new ExplainClause(analyze, verbose, format, textFrom(shape, at + 1));
+  }
+
+  private static Format format(String value) throws StatementException {
+    return switch (value) {
+      case "TEXT", "JSON", "XML" -> Format.valueOf(value);
+      default -> throw Refusal.unsupported("EXPLAIN has the formats TEXT, JSON and XML");
+    };
   }
 
   private static boolean isAnalyze(String word) {

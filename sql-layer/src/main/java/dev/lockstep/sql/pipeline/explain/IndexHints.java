@@ -50,6 +50,7 @@ public final class IndexHints {
     Set<String> hints = new LinkedHashSet<>();
     boolean sorts = steps.stream().anyMatch(PlanStep::sortsAll);
     for (PlanStep step : steps) {
+      hints.addAll(emptyIndexes(step));
       CatalogTable table = largeTableOf(step);
       for (TableRead read : table == null ? List.<TableRead>of() : names.readsOf(step.access())) {
         boolean readsAll = step.access().readsAllRows();
@@ -66,6 +67,28 @@ public final class IndexHints {
       }
     }
     return List.copyOf(hints);
+  }
+
+  /** Names the indexes without entries on the columns that a scan tests. */
+  private List<String> emptyIndexes(PlanStep step) throws SQLException {
+    PlanStep.Access access = step.access();
+    CatalogTable table = access == null || !access.readsAllRows() ? null : names.tableOf(access);
+    if (access == null || table == null) {
+      return List.of();
+    }
+    List<String> hints = new ArrayList<>();
+    for (TableRead read : names.readsOf(access)) {
+      for (String column : read.filters().stream().flatMap(f -> f.columns().stream()).toList()) {
+        for (String index : names.emptyIndexesOn(table, column)) {
+          hints.add(
+              "The index "
+                  + index
+                  + " is empty. If it is USING gin from version 0.4.0 or earlier, drop it and"
+                  + " create it again");
+        }
+      }
+    }
+    return hints;
   }
 
   private @Nullable String recommend(CatalogTable table, TableRead read) throws SQLException {
@@ -100,7 +123,7 @@ public final class IndexHints {
     for (Filter filter : read.filters()) {
       for (String column : filter.columns()) {
         String index = names.indexOn(table, column);
-        if (index != null) {
+        if (index != null && !names.emptyIndexesOn(table, column).contains(index)) {
           return "The index " + index + " is not used for " + PlanWords.oneLine(filter.text());
         }
       }

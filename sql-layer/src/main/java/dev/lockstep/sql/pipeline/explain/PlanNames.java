@@ -3,9 +3,14 @@ package dev.lockstep.sql.pipeline.explain;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ConstraintNames;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.PlanRequest.TableRead;
+import dev.lockstep.sql.runtime.inverted.InvertedIndex;
+import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.syntax.GinDefinition;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the user's names for the aliases and indexes in SQLite's plan. */
@@ -70,6 +76,32 @@ public final class PlanNames {
         .map(names::of)
         .findFirst()
         .orElse(Objects.requireNonNullElse(index, "rowid"));
+  }
+
+  /** Returns the inverted index whose postings a step reads, or null. */
+  @Nullable InvertedIndex invertedIndexOf(PlanStep.Access access) throws SQLException {
+    if (!access.name().startsWith(InternalTables.POSTINGS_PREFIX)) {
+      return null;
+    }
+    return catalog.indexesWith(InvertedIndex.MARK).stream()
+        .flatMap(sql -> Stream.ofNullable(InvertedIndex.of(sql)))
+        .filter(index -> index.postings().equals(access.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the indexes on a column that have no entries, such as one USING gin of 0.4.0. */
+  List<String> emptyIndexesOn(CatalogTable table, String column) throws SQLException {
+    List<String> names = new ArrayList<>();
+    for (SchemaObject index : catalog.indexesOf(table.name())) {
+      if (GinDefinition.isEmpty(index.parsedStored())
+          && InvertedIndex.of(index.stored().sql()) == null
+          && texts("SELECT lower(name) FROM pragma_index_info(?)", index.stored().name())
+              .contains(SqlNames.lower(column))) {
+        names.add(QualifiedName.localPart(index.stored().name()));
+      }
+    }
+    return names;
   }
 
   /** Returns an index whose first key is this column, or null. */

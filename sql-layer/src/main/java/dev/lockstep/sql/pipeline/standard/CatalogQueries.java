@@ -2,6 +2,7 @@ package dev.lockstep.sql.pipeline.standard;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.lower.analytical.AnalyticalForms;
 import dev.lockstep.sql.runtime.system.CancelFunction;
 import dev.lockstep.sql.runtime.system.SystemTable;
@@ -79,9 +80,14 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
     return true;
   }
 
-  private static boolean isSqlites(Expression call, Catalog catalog) throws SQLException {
+  /** Whether the function comes with the system tables. */
+  private static boolean isSystemFunction(Expression call) {
     return call.name().equals(CancelFunction.CANCEL)
-        || call.name().equals(CancelFunction.TERMINATE)
+        || call.name().equals(CancelFunction.TERMINATE);
+  }
+
+  private static boolean isSqlites(Expression call, Catalog catalog) throws SQLException {
+    return isSystemFunction(call)
         || FunctionTable.find(call.name()) == null
         || (catalog.isBuiltIn(call.name())
             && !(call.detail() instanceof Detail.Keywords)
@@ -115,6 +121,7 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
   public void expression(Expression node) {
     if (node.form() == Form.CALL) {
       calls.add(node);
+      readsCatalog |= isSystemFunction(node);
       needsLowering |= SetFunctions.isCall(node);
     }
     needsLowering |=
@@ -122,6 +129,7 @@ final class CatalogQueries extends TreeWalker<RuntimeException> {
           case POSTFIX_CAST, OPERATOR, ARRAY, SUBSCRIPT, TYPED_LITERAL, INTERVAL, QUANTIFIED ->
               true;
           case CAST -> TAKEN_FOR_NUMBERS.contains(ColumnType.of(node.name()).kind());
+          case COLLATE -> !Collations.isOfSqlite(node.name());
           case LIKE -> node.name().endsWith("ILIKE");
           case STRING -> Character.toUpperCase(sql.charAt(node.span().start())) == 'N';
           case COLUMN -> BARE_FUNCTIONS.stream().anyMatch(node::isWord);

@@ -25,6 +25,7 @@ import dev.lockstep.sql.pipeline.inference.StatementTypes;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.system.CancelFunction;
+import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -34,15 +35,20 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.DerivedCollation;
 import dev.lockstep.sql.type.Site;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.function.StoredCall;
 import java.sql.SQLException;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +104,7 @@ public final class StandardTranslator {
             List.of(),
             List.of(),
             List.of(),
+            Map.of(),
             StatementTypes.NONE,
             List.of(),
             Set.of(),
@@ -134,8 +141,10 @@ public final class StandardTranslator {
         result.complete()
             ? result.columns().stream().map(column -> Padding.resultType(column.type())).toList()
             : List.of(),
+        collationsOf(result),
         Descriptions.of(bound, lowered.parameters().coercions()),
-        warnings(bound.tree(), sql),
+        Stream.concat(warnings(bound.tree(), sql).stream(), DifferenceWarnings.of(bound).stream())
+            .toList(),
         lowered.rewrites().applied(),
         variants);
   }
@@ -165,9 +174,9 @@ public final class StandardTranslator {
   /** Translates the condition of a CHECK constraint. */
   public TranslatedExpression translateCheck(String condition, Dialect dialect, CatalogTable table)
       throws StatementException, SQLException {
-    Context context =
-        contextAt(
-            binder.site(Site.Destination.TABLE).withClockFraction(false).withSessionZone(false));
+    Site site = binder.site(Site.Destination.TABLE).withClockFraction(false);
+    boolean hasZone = dialect == Dialect.EXTENDED && catalog.options().definingZone() != null;
+    Context context = contextAt(site.withSessionZone(hasZone && site.hasSessionZone()));
     context.setCheck(true);
     return expression(condition, dialect, context, table, null);
   }
@@ -225,10 +234,23 @@ public final class StandardTranslator {
               + " sqlite3, cannot read it");
     } else if (tree instanceof StatementTree.Update update
         && !update.from().isEmpty()
-        && update.returning().stream().anyMatch(each -> each.expression().form() == Form.STAR)) {
+        && update.returning().stream()
+            .map(each -> each.expression())
+            .anyMatch(each -> each.form() == Form.STAR && each.qualifier() == null)
+        && hasStarInReturning(Words.of(lowered))) {
       return List.of("RETURNING * gives only the columns of " + update.target().table());
     }
     return List.of();
+  }
+
+  /** A star that includes joined tables has become a list. */
+  private static boolean hasStarInReturning(Words lowered) {
+    return IntStream.range(0, lowered.size())
+        .dropWhile(i -> !lowered.are(i, "RETURNING"))
+        .anyMatch(
+            i ->
+                lowered.isSymbol(i, '*')
+                    && (lowered.are(i - 1, "RETURNING") || lowered.isSymbol(i - 1, ',')));
   }
 
   private static boolean callsNodeFunctions(String sql) {
@@ -241,5 +263,16 @@ public final class StandardTranslator {
                     && !token.isWord(sql, CancelFunction.CANCEL)
                     && !token.isWord(sql, CancelFunction.TERMINATE)
                     && sql.startsWith("(", token.end()));
+  }
+
+  private static Map<Integer, Collation> collationsOf(Relation result) {
+    Map<Integer, Collation> collations = new HashMap<>();
+    for (int i = 0; i < result.columns().size(); i++) {
+      DerivedCollation own = result.columns().get(i).type().collation();
+      if (own != null && own.ofColumn().derivation() == DerivedCollation.Derivation.IMPLICIT) {
+        collations.put(i, own.collation());
+      }
+    }
+    return collations;
   }
 }

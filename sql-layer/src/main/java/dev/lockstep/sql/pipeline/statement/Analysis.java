@@ -17,8 +17,8 @@ import java.util.Map;
  *     catalog, or else 0
  * @param tableDigests by SQL, the digest of the table that a statement was translated for, if the
  *     translation relies on it
- * @param textUpdates by the index of a statement, the SQL that then brings the written texts of the
- *     schema up to date. It has no result, and runs only from log format 4 on
+ * @param textUpdates by the index of a statement, the SQL that then brings the written texts and
+ *     the stored catalog up to date. It has no result, and runs only in the formats that have them
  */
 public record Analysis(
     List<AnalyzedStatement> statements,
@@ -63,6 +63,11 @@ public record Analysis(
     statements = List.copyOf(statements);
     tableDigests = Map.copyOf(tableDigests);
     textUpdates = Map.copyOf(textUpdates);
+  }
+
+  /** Whether a statement calls a routine that the leader runs as the steps of a transaction. */
+  public boolean needsSteps() {
+    return statements.stream().anyMatch(AnalyzedStatement::needsSteps);
   }
 
   /** Whether any statement changes the replicated state. */

@@ -136,12 +136,14 @@ public record AnalyzedStatement(
 
   /**
    * Returns the translation with the most assumptions that hold for all rows of converted values.
+   *
+   * @param isStep whether the statement is a step of a transaction, which may be run again
    */
-  public AnalyzedStatement chosenFor(List<Object[]> rows) {
+  public AnalyzedStatement chosenFor(List<Object[]> rows, boolean isStep) {
     Variant best = null;
     for (Variant variant : variants) {
       if ((best == null || variant.assumptions().size() > best.assumptions().size())
-          && variant.holdsFor(rows)) {
+          && variant.holdsFor(rows, !isStep && !writes())) {
         best = variant;
       }
     }
@@ -293,5 +295,10 @@ public record AnalyzedStatement(
         .map(column -> "`" + column.label().replace("`", "``") + "`")
         .map(name -> name + " AS " + name)
         .collect(Collectors.joining(", "));
+  }
+
+  /** Whether it calls a routine that the leader runs as the steps of a transaction. */
+  public boolean needsSteps() {
+    return program != null && program.needsSteps();
   }
 }

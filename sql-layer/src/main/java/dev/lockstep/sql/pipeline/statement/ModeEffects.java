@@ -5,6 +5,7 @@ import dev.lockstep.sql.pipeline.inference.StatementTypes;
 import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
+import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -32,6 +33,9 @@ public record ModeEffects(
     List<ColumnType> resultTypes,
     StatementTypes description,
     Set<RewriteRule> rules) {
+  /** The name of the bound type of a string. */
+  public static final String UNKNOWN_TYPE = "UNKNOWN";
+
   static final ModeEffects NONE = ofWarnings(List.of(), List.of());
 
   public ModeEffects {
@@ -54,6 +58,28 @@ public record ModeEffects(
         List.of(),
         StatementTypes.NONE,
         Set.of());
+  }
+
+  /**
+   * Returns the conversions for values of the given bound types. A string that is compared with a
+   * DATE is read as a date, while a timestamp keeps its time of day.
+   *
+   * @param types the name of each parameter's type, or none at all
+   */
+  public List<ParameterCoercion> parametersFor(List<String> types) {
+    if (!types.contains(UNKNOWN_TYPE)) {
+      return parameters;
+    }
+    return parameters.stream()
+        .map(
+            each ->
+                each.use() == Use.COMPARE
+                        && each.type().kind() == ColumnType.Kind.DATE
+                        && each.number() <= types.size()
+                        && UNKNOWN_TYPE.equals(types.get(each.number() - 1))
+                    ? new ParameterCoercion(each.number(), each.type(), Use.ASSIGN, each.column())
+                    : each)
+        .toList();
   }
 
   /** Returns a copy with further warnings. */

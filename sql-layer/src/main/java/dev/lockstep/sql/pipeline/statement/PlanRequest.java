@@ -12,12 +12,19 @@ import java.util.List;
  * @param tables the tables that the statement itself names
  */
 public record PlanRequest(
-    boolean runs, boolean verbose, ClientDialect dialect, List<TableRead> tables) {
+    boolean runs, boolean verbose, Format format, ClientDialect dialect, List<TableRead> tables) {
   /** What the analysed text has in front of the statement. */
   public static final String PREFIX = "EXPLAIN QUERY PLAN ";
 
   /** The label of the plan's only column. */
   public static final String LABEL = "QUERY PLAN";
+
+  /** The values of the option FORMAT. */
+  public enum Format {
+    TEXT,
+    JSON,
+    XML
+  }
 
   /**
    * A table in one place of the statement.

@@ -21,8 +21,11 @@ import java.util.regex.Pattern;
  *
  * @param parts the analysis of each SQL statement in the program, except for probes
  * @param rights what the caller needs besides the rights for the parts, such as EXECUTE
+ * @param needsSteps whether the program fails at statements that the leader can run as the steps of
+ *     a transaction
  */
-public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights rights) {
+public record ProgramFacts(
+    RoutineProgram code, List<Part> parts, RequiredRights rights, boolean needsSteps) {
 
   /** Finds the calls that can make a huge value out of a number. */
   private static final Pattern LENGTHENING =
@@ -131,7 +134,7 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
         all.add(new Part(write.withSql(write.sql() + clause), part.asCaller(), part.bounded()));
       }
     }
-    return new ProgramFacts(changed, all, rights);
+    return new ProgramFacts(changed, all, rights, needsSteps);
   }
 
   /** Finds the rights for one SQL statement, or null if they are not known. */
@@ -160,7 +163,10 @@ public record ProgramFacts(RoutineProgram code, List<Part> parts, RequiredRights
     // A malformed program must fail here, and not on the replicas.
     RoutineProgram.parse(text);
     List<AnalyzedStatement> all = parts.stream().map(Part::statement).toList();
-    boolean writes = all.stream().anyMatch(each -> each.writes() || each.lock() != null);
+    boolean writes =
+        code.hasAnswer()
+            || code.has(Op.OnDeferred.class)
+            || all.stream().anyMatch(each -> each.writes() || each.lock() != null);
     StatementKind kind = writes ? StatementKind.DML : StatementKind.QUERY;
     return new StatementBuilder(text, kind)
         .program(this)

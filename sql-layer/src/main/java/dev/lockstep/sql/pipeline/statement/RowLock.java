@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline.statement;
 
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.LockingClause;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -124,7 +125,13 @@ public record RowLock(
   /** Whether the query has no join and no subquery, so that its rows alone decide its result. */
   public boolean readsOneTable() {
     String sql =
-        source + " " + condition + " " + rest + " " + items.substring(items.indexOf(' ') + 1);
+        source
+            + " "
+            + Candidates.without(condition)
+            + " "
+            + rest
+            + " "
+            + items.substring(items.indexOf(' ') + 1);
     return keys.size() == 1
         && source.indexOf(',') < 0
         && SqlTokens.of(sql).stream()

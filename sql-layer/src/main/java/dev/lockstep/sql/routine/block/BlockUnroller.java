@@ -1,8 +1,10 @@
 package dev.lockstep.sql.routine.block;
 
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.routine.block.BlockVariables.Slot;
 import dev.lockstep.sql.routine.block.Script.Rows;
 import dev.lockstep.sql.routine.block.Script.Value;
+import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlError;
@@ -51,6 +53,27 @@ public final class BlockUnroller {
   /** Whether a block has statements that no program can run. */
   public static boolean isNeededFor(Routine block) {
     return StatementParts.defines(block.body());
+  }
+
+  /** Whether a block has nothing but DDL and EXECUTE that a program could not run. */
+  public static boolean canUnroll(Routine block, Namespace namespace) {
+    return (namespace.options().dialect().isInUpgrade() || !dependsOnSteps(block, namespace))
+        && block.body().flattened().stream()
+            .filter(Stepwise::isNeededBy)
+            .allMatch(
+                each ->
+                    each instanceof PlStatement.Sql sql
+                        && !sql.keyword().matches("OPEN|FETCH|MOVE|CLOSE|WITH|DO"));
+  }
+
+  /** Whether a block calls a routine that needs steps, or handles an error that rows cause. */
+  private static boolean dependsOnSteps(Routine block, Namespace namespace) {
+    return Stepwise.isCalledIn(block.source(), namespace)
+        || block.body().flattened().stream()
+            .filter(each -> each instanceof PlStatement.Block && StatementParts.defines(each))
+            .flatMap(each -> ((PlStatement.Block) each).handlers().stream())
+            .flatMap(handler -> handler.sqlStates().stream())
+            .anyMatch(state -> state.matches("(22|23|P0)..."));
   }
 
   public static void unroll(Routine block, Script script) throws StatementException, SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.routine.block;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.routine.variable.Variables;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -73,7 +74,10 @@ final class BlockVariables implements Variables {
 
   Slot declare(PlStatement.Variable variable, Catalog catalog)
       throws StatementException, SQLException {
-    Slot slot = new Slot(variable, typeOf(variable.type(), catalog));
+    Slot slot =
+        new Slot(
+            variable,
+            typeOf(NameResolution.ofVariable(variable.type(), catalog.namespace()), catalog));
     slots.add(slot);
     return slot;
   }

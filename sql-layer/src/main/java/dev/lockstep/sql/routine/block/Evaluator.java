@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.block;
 
+import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.block.BlockVariables.Slot;
 import dev.lockstep.sql.routine.block.BlockVariables.State;
 import dev.lockstep.sql.routine.block.Script.Rows;
@@ -23,7 +24,10 @@ record Evaluator(Routine routine, Script script, BlockVariables variables) {
     return variables.areKnownIn(sql)
         ? script.evaluate(
             VariableResolver.inStatement(
-                sql, script.catalog(), variables, routine.variableConflict()))
+                NameResolution.ofBody(sql, script.catalog().namespace()),
+                script.catalog(),
+                variables,
+                routine.variableConflict()))
         : null;
   }
 
@@ -99,14 +103,21 @@ record Evaluator(Routine routine, Script script, BlockVariables variables) {
     }
   }
 
-  void assign(Slot slot, Value value) throws StatementException {
+  void assign(Slot slot, Value value) throws StatementException, SQLException {
     if (value == null) {
       throw dependsOnRows();
     } else if (value.stored() == null && slot.declaration.isNotNull()) {
       throw Refusal.of("22004", "the variable " + slot.name() + " cannot be NULL");
     }
-    slot.value = value.sql();
+    slot.value = named(value, slot.declaration.type().text()).sql();
     slot.state = State.KNOWN;
+  }
+
+  /** A variable such as a {@code regclass} holds an object's name, even if it gets the number. */
+  private Value named(Value value, String type) throws StatementException, SQLException {
+    return VariableType.needsName(type, value.stored())
+        ? value("CAST(" + value.sql() + " AS " + type + ")", VariableType.TEXT)
+        : value;
   }
 
   private static String sqlAt(List<Value> row, int index) {

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.fold.Environment.Row;
 import dev.lockstep.sql.routine.fold.Environment.Slot;
 import dev.lockstep.sql.routine.variable.RecordChoice;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +33,7 @@ abstract class BodyEvaluator {
   final ControlPath path;
   Environment variables;
 
-  private final CallStack stack;
+  final CallStack stack;
   private final Slot found = new Slot(VariableType.BOOLEAN, "FALSE");
   private int line = 1;
 
@@ -41,7 +43,7 @@ abstract class BodyEvaluator {
     this.catalog = stack.catalog();
     this.bindings = bindings;
     this.path = new ControlPath(bindings);
-    this.variables = new Environment(null, routine.name());
+    this.variables = new Environment(null, QualifiedName.localPart(routine.name()));
     variables.declare("found", found);
   }
 
@@ -54,6 +56,11 @@ abstract class BodyEvaluator {
   /** Prepares a text of the body for the resolution of its variables. */
   String prepared(String sql) {
     return sql;
+  }
+
+  /** Executes an EXECUTE. */
+  void executeDynamic(PlStatement.Sql statement) throws StatementException, SQLException {
+    throw unfoldable("runs EXECUTE");
   }
 
   final void run() throws StatementException, SQLException {
@@ -78,12 +85,18 @@ abstract class BodyEvaluator {
   }
 
   final String expression(String written) throws StatementException, SQLException {
-    String sql = VariableResolver.inExpression(positional(written), catalog, variables, conflict());
+    return storedExpression(NameResolution.ofExpression(written, stack.namespace()));
+  }
+
+  /** Like {@link #expression}, for a text that has stored names. */
+  final String storedExpression(String named) throws StatementException, SQLException {
+    String sql = VariableResolver.inExpression(positional(named), catalog, variables, conflict());
     return stack.foldValue(sql, variables.types());
   }
 
   final BodyQuery query(String written) throws StatementException, SQLException {
-    String sql = VariableResolver.inStatement(positional(written), catalog, variables, conflict());
+    String named = NameResolution.ofBody(written, stack.namespace());
+    String sql = VariableResolver.inStatement(positional(named), catalog, variables, conflict());
     if (!(VariableResolver.parse(sql).tree() instanceof StatementTree.Read read)) {
       throw unfoldable("writes");
     } else if (!read.query().locks().isEmpty()) {
@@ -150,11 +163,15 @@ abstract class BodyEvaluator {
       new Raising(this).check(assertion);
     } else if (statement instanceof PlStatement.Perform perform) {
       perform(query(perform.query()));
+    } else if (statement instanceof PlStatement.Sql sql && sql.execute() != null) {
+      executeDynamic(sql);
     } else if (statement instanceof PlStatement.Sql sql
         && !sql.keyword().matches("SELECT|WITH|VALUES|TABLE|\\(")) {
       throw unfoldable("runs " + sql.keyword());
     } else if (statement instanceof PlStatement.Sql sql && !sql.into().isEmpty()) {
-      selectInto(sql);
+      BodyQuery query = query(sql.sql());
+      selectInto(sql, query);
+      setFound(query.exists());
     } else if (statement instanceof PlStatement.Loop || statement instanceof PlStatement.Exit) {
       throw unfoldable("has a loop or EXIT");
     } else if (!addsRows(statement)) {
@@ -174,7 +191,9 @@ abstract class BodyEvaluator {
     for (PlStatement.Declaration declaration : block.declarations()) {
       line = declaration.line();
       if (declaration instanceof PlStatement.Variable variable) {
-        Object declared = variables.instantiate(variable.type(), catalog);
+        Object declared =
+            variables.instantiate(
+                NameResolution.ofVariable(variable.type(), stack.namespace()), catalog);
         if (declared instanceof Slot slot) {
           slot.isNotNull = variable.isNotNull();
         }
@@ -269,8 +288,8 @@ abstract class BodyEvaluator {
     setFound(query.exists());
   }
 
-  private void selectInto(PlStatement.Sql statement) throws StatementException, SQLException {
-    BodyQuery query = query(statement.sql());
+  final void selectInto(PlStatement.Sql statement, BodyQuery query)
+      throws StatementException, SQLException {
     List<Slot> slots = new ArrayList<>();
     for (PlStatement.Target each : statement.into()) {
       Object target = target(each);
@@ -290,7 +309,6 @@ abstract class BodyEvaluator {
       path.failIf(count + " > 1", "P0003", "query returned more than one row" + place());
     }
     assignAll(slots, query.firstRow());
-    setFound(query.exists());
   }
 
   final void setFound(String value) {

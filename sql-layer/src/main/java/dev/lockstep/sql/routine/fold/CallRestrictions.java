@@ -50,8 +50,7 @@ final class CallRestrictions {
             || statement instanceof Definition.CreateTableAs
             || statement instanceof Definition.CreateTrigger)) {
       throw Refusal.unsupported(
-          ("function %s cannot be used in an index, a check, a default or a generated column;"
-                  + " write out its expression, or use a BEFORE trigger")
+          "function %s cannot be used in a domain; write out its expression"
               .formatted(call.name()));
     }
   }

@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.function.SetFunctions;
 import dev.lockstep.sql.type.function.StoredCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,16 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   /** A result column with a call, which needs an alias to keep its label. */
   record Label(QueryTree.Output output) implements Site {}
+
+  /**
+   * A select list without FROM, whose set function makes several rows. A volatile body must mention
+   * a column to run for each of them, so the query may need {@link #ADDED_FROM}.
+   */
+  record MissingFrom(List<QueryTree.Output> outputs) implements Site {}
+
+  static final String ADDED_ALIAS = "lockstep_single";
+  static final String ADDED_COLUMN = ADDED_ALIAS + ".lockstep_one";
+  static final String ADDED_FROM = " FROM (SELECT 1 AS lockstep_one) AS " + ADDED_ALIAS;
 
   final List<Site> sites = new ArrayList<>();
   final List<QueryTree.CommonTable> commonTables = new ArrayList<>();
@@ -97,6 +108,10 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   @Override
   public void query(QueryTree query) {
+    if (statement instanceof StatementTree.Merge merge && query.equals(merge.values())) {
+      // WHEN NOT MATCHED runs for each row of the source.
+      rows = merge.source();
+    }
     QueryTree.Select outerSelect = select;
     QueryTree.Join around = rows;
     QueryTree.Join further = outerRows;
@@ -105,7 +120,11 @@ final class CallSites extends TreeWalker<RuntimeException> {
     for (QueryTree.Select each : query.selects()) {
       select = each;
       rows = each.from().isEmpty() ? around : each.from().get(0);
-      select(each);
+      if (rows == null && hasSetFunction(each)) {
+        selectWithoutFrom(each);
+      } else {
+        select(each);
+      }
     }
     query.orderBy().forEach(this::expression);
     rows = null;
@@ -113,6 +132,24 @@ final class CallSites extends TreeWalker<RuntimeException> {
     select = outerSelect;
     rows = around;
     outerRows = further;
+  }
+
+  private void selectWithoutFrom(QueryTree.Select each) {
+    int before = sites.size();
+    QueryTree.Named source = new QueryTree.Named(each.span(), null, ADDED_ALIAS, List.of(), false);
+    rows =
+        new QueryTree.Join(
+            each.span(), Set.of(), source, ADDED_ALIAS, List.of(), null, null, List.of());
+    select(each);
+    rows = null;
+    if (sites.size() > before) {
+      sites.add(new MissingFrom(each.outputs()));
+    }
+  }
+
+  private static boolean hasSetFunction(QueryTree.Select select) {
+    return select.outputs().stream()
+        .anyMatch(output -> output.expression().contains(SetFunctions::isCall));
   }
 
   @Override

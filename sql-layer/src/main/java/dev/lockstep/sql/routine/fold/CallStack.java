@@ -1,15 +1,16 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
-import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
-import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,14 +18,29 @@ import java.util.stream.Stream;
 /**
  * The functions that are being folded into one another, outermost first.
  *
+ * @param namespace that of the innermost body
  * @param reads collects what all of them read
+ * @param entered collects all functions that are pushed
+ * @param avoidsSubqueries whether values are copied to their uses, however long that gets
  */
-record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads) {
+record CallStack(
+    FunctionFolding folding,
+    List<Routine> routines,
+    Namespace namespace,
+    ReadSet reads,
+    List<Routine> entered,
+    boolean avoidsSubqueries) {
 
   private static final int DEPTH_MAX = 32;
 
-  static CallStack empty(FunctionFolding folding) {
-    return new CallStack(folding, List.of(), new ReadSet(folding.catalog()));
+  static CallStack empty(FunctionFolding folding, Namespace caller) {
+    return new CallStack(
+        folding, List.of(), caller, new ReadSet(folding.catalog()), new ArrayList<>(), false);
+  }
+
+  /** Returns an empty stack for an expression of a table or index. */
+  static CallStack ofDefinition(FunctionFolding folding, Namespace caller, List<Routine> entered) {
+    return new CallStack(folding, List.of(), caller, new ReadSet(folding.catalog()), entered, true);
   }
 
   CallStack push(Routine routine) throws StatementException {
@@ -35,8 +51,20 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
     } else if (routines.size() >= DEPTH_MAX) {
       throw Refusal.tooDeep();
     }
+    entered.add(routine);
     return new CallStack(
-        folding, Stream.concat(routines.stream(), Stream.of(routine)).toList(), reads);
+        folding,
+        Stream.concat(routines.stream(), Stream.of(routine)).toList(),
+        namespace.inside(routine),
+        reads,
+        entered,
+        avoidsSubqueries);
+  }
+
+  /** Returns the stack onto which a trigger's function is pushed. */
+  CallStack firing(FunctionTrigger trigger) {
+    return new CallStack(
+        folding, routines, namespace.firing(trigger), reads, entered, avoidsSubqueries);
   }
 
   Routine routine() {
@@ -52,19 +80,7 @@ record CallStack(FunctionFolding folding, List<Routine> routines, ReadSet reads)
       throws StatementException, SQLException {
     ParsedStatement statement = ParsedStatement.of(query, Dialect.EXTENDED);
     reads.add(statement);
-    new TreeWalker<StatementException>() {
-      @Override
-      public void expression(Expression node) throws StatementException {
-        // Such an aggregate would belong to the outer query, where the variable comes from.
-        if (OuterReferences.isAggregate(node)
-            && node.contains(OuterReferences::isBinding)
-            && OuterReferences.columns(node).isEmpty()) {
-          throw Refusal.unsupported(node.name() + "() needs a column here, and not only variables");
-        }
-        super.expression(node);
-      }
-    }.statement(statement.tree());
-    return folding.fold(statement, this, variables);
+    return folding.fold(AggregateAnchors.addedTo(statement, catalog()), this, variables);
   }
 
   /** Like {@link #fold}, for an expression. */

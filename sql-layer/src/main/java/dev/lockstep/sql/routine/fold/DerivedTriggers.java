@@ -52,7 +52,7 @@ public final class DerivedTriggers {
     DerivedTriggers triggers = new DerivedTriggers(folding);
     Set<String> tables = new TreeSet<>(SqlNames.ORDER);
     folding.catalog().routines().triggers().stream()
-        .filter(FunctionTrigger::isBefore)
+        .filter(FunctionTrigger::isFolded)
         .forEach(trigger -> tables.add(trigger.table()));
     Set<String> parents = new TreeSet<>(SqlNames.ORDER);
     for (String table : tables) {
@@ -115,7 +115,7 @@ public final class DerivedTriggers {
 
   private List<String> guard(CatalogTable table) throws SQLException {
     try {
-      RowTransform transform = folding.transform(table.name(), Event.DELETE, List.of());
+      RowTransform transform = folding.storedTransform(table.name(), Event.DELETE, List.of());
       if (transform == null || transform.checks().isEmpty()) {
         return List.of();
       }
@@ -174,7 +174,7 @@ public final class DerivedTriggers {
   private String folded(String update, CatalogTable parent, ForeignKey reference)
       throws StatementException, SQLException {
     RowTransform transform =
-        folding.transform(reference.child(), Event.UPDATE, reference.columns());
+        folding.storedTransform(reference.child(), Event.UPDATE, reference.columns());
     // PostgreSQL runs the action later, when the parent's row has changed.
     if (transform.reads.reads(parent.name())
         || transform.reads.reads(reference.child())

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.ReferringKey;
+import dev.lockstep.sql.catalog.RequiredKey;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -52,7 +52,7 @@ final class FoldedInsert {
   private final String neededKey;
 
   /** The key that must not be NULL after the triggers, or null. */
-  private final ReferringKey referringKey;
+  private final RequiredKey referringKey;
 
   FoldedInsert(StatementTree.Insert insert, RowTransform transform, EditedText text) {
     this.insert = insert;
@@ -71,14 +71,14 @@ final class FoldedInsert {
             .filter(name -> counts && table.column(name).rowid() && transform.readsGiven(name))
             .findFirst()
             .orElse(null);
-    referringKey = ReferringKey.of(table);
+    referringKey = RequiredKey.ofInsert(table);
     columns =
         Stream.of(
                 written.stream(),
                 all.stream().filter(transform::readsGiven),
                 transform.assignedColumns().stream(),
                 Stream.of(carrier),
-                Stream.ofNullable(referringKey).map(ReferringKey::column))
+                Stream.ofNullable(referringKey).map(RequiredKey::column))
             .flatMap(names -> names)
             .distinct()
             .toList();

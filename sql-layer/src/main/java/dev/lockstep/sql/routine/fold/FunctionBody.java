@@ -33,6 +33,7 @@ final class FunctionBody extends BodyEvaluator {
   /** For a set, the queries of its parts. */
   private final List<String> parts = new ArrayList<>();
 
+  private final boolean avoidsSubqueries;
   private boolean returnsRow;
 
   /**
@@ -44,6 +45,7 @@ final class FunctionBody extends BodyEvaluator {
   FunctionBody(CallStack stack, List<String> values, String label)
       throws StatementException, SQLException {
     super(stack, new Bindings(stack.routines().size()));
+    avoidsSubqueries = stack.avoidsSubqueries();
     int position = 0;
     for (Routine.Parameter parameter : routine.parameters()) {
       if (!(variables.instantiate(parameter.type(), catalog) instanceof Slot declared)) {
@@ -103,7 +105,7 @@ final class FunctionBody extends BodyEvaluator {
     arguments.forEach(bindings::force);
     for (Slot output : outputs.values()) {
       // A body can give a NUMERIC the fixed scale that some of its uses need.
-      if (output.type.column().equals(ColumnType.NUMERIC)) {
+      if (output.type.column().narrowed().equals(ColumnType.NUMERIC)) {
         output.value = "CAST(0 AS NUMERIC(9,2))";
       }
     }
@@ -122,7 +124,10 @@ final class FunctionBody extends BodyEvaluator {
     String result = outputs.values().iterator().next().value;
     bindings.replace(bindings.row(), Objects.requireNonNullElse(row, "NULL"));
     LetExpression let =
-        new LetExpression(bindings, List.of(Fragment.after(forced(result), result)), usesOtherRows);
+        new LetExpression(
+            bindings,
+            List.of(Fragment.after(forced(result), result)),
+            usesOtherRows || avoidsSubqueries);
     if (usesOtherRows && let.shares()) {
       throw Refusal.unsupported(
           "function %s cannot take an aggregate or window function; compute it in a subquery"

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.pipeline.statement.CallerView;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
 import dev.lockstep.sql.routine.fold.CallSites.Invocation;
@@ -9,6 +10,7 @@ import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -18,6 +20,7 @@ import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.PostgresLabels;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.SqlType;
@@ -124,7 +127,8 @@ public final class FunctionFolding {
         StoredCall choice = choices.get(call.span());
         Routine routine = choice.routine();
         CallRestrictions.checkPlace(call, routine);
-        CallStack inner = (stack == null ? CallStack.empty(this) : stack).push(routine);
+        CallStack caller = stack == null ? CallStack.empty(this, namespaceOf(statement)) : stack;
+        CallStack inner = caller.push(routine);
         List<String> given =
             RoutineCall.arranged(
                 choice, call.arguments().stream().map(a -> text.current(a.span())).toList());
@@ -134,19 +138,46 @@ public final class FunctionFolding {
             arguments.set(i, inner.foldValue(arguments.get(i), Map.of()));
           }
         }
-        String row =
-            call.rows() == null
-                ? "NULL"
-                : OuterReferences.anyColumn(call.rows(), found.commonTables, catalog);
+        String row = columnOfRow(call, found);
         text.replace(call.span(), replacement(call, inner, arguments, row));
         inner.reads().refuseHiding(found.commonTables);
         CallRestrictions.checkVisibility(call, routine, inner.reads(), catalog);
-        checkNames(call, routine);
+        checkNames(call, routine, caller);
       } else if (site instanceof CallSites.Label label) {
         keepLabel(label.output(), text, stack == null);
+      } else if (site instanceof CallSites.MissingFrom missing) {
+        addFromIfUsed(missing.outputs(), text);
       }
     }
     return text.current();
+  }
+
+  /** Returns a column of the row for which a function is called, or null if none is known. */
+  private String columnOfRow(Invocation call, CallSites found) throws SQLException {
+    if (call.rows() == null) {
+      return "NULL";
+    }
+    return CallSites.ADDED_ALIAS.equals(call.rows().alias())
+        ? CallSites.ADDED_COLUMN
+        : OuterReferences.anyColumn(call.rows(), found.commonTables, catalog);
+  }
+
+  private static void addFromIfUsed(List<QueryTree.Output> outputs, EditedText text) {
+    if (outputs.stream()
+        .anyMatch(each -> text.current(each.span()).contains(CallSites.ADDED_COLUMN))) {
+      Span last = outputs.get(outputs.size() - 1).span();
+      text.replace(last, text.current(last) + CallSites.ADDED_FROM);
+    }
+  }
+
+  private Namespace namespaceOf(ParsedStatement statement) {
+    String stored = null;
+    if (statement.tree() instanceof Definition.CreateView view) {
+      stored = view.head().name().name();
+    } else if (statement.tree() instanceof Definition.CreateTrigger trigger) {
+      stored = trigger.table().name();
+    }
+    return stored == null ? catalog.namespace() : catalog.namespace().ofDefinition(stored);
   }
 
   /** Returns the routine of each call. Only an overloaded name needs the arguments' types. */
@@ -211,14 +242,14 @@ public final class FunctionFolding {
   }
 
   /** Binds a body on its own. In place, a name that it lacks could find the caller's column. */
-  private void checkNames(Invocation call, Routine routine)
+  private void checkNames(Invocation call, Routine routine, CallStack caller)
       throws StatementException, SQLException {
     if (skipsDefiners || !checked.add(routine.sql())) {
       return;
     }
     FunctionBody body =
         new FunctionBody(
-            CallStack.empty(this).push(routine),
+            CallStack.empty(this, caller.namespace()).push(routine),
             Collections.nCopies(routine.inputs().size(), "NULL"),
             routine.name());
     body.evaluate();
@@ -240,11 +271,18 @@ public final class FunctionFolding {
     // In a body, the resolution of variables has given all labels that matter.
     if (isClients) {
       Expression value = output.expression().ungrouped();
-      String label = value.form() == Form.CALL ? value.name() : text.original(output.span());
+      String label =
+          value.form() == Form.CALL
+              ? QualifiedName.localPart(value.name())
+              : text.original(output.span());
       if (catalog.dialect().isPostgresql()) {
         label = PostgresLabels.of(output);
       }
       text.replace(output.span(), text.current(output.span()) + " AS " + SqlNames.quoted(label));
     }
+  }
+
+  Translator translator() {
+    return translator;
   }
 }

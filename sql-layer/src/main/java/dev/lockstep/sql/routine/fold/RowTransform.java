@@ -2,6 +2,7 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.routine.fold.Environment.Row;
 import dev.lockstep.sql.routine.fold.Environment.Slot;
 import dev.lockstep.sql.routine.variable.VariableType;
@@ -63,6 +64,7 @@ final class RowTransform {
       Event event,
       Collection<String> updated,
       Catalog catalog,
+      Namespace caller,
       Translator translator)
       throws StatementException, SQLException {
     this.triggers = triggers;
@@ -76,10 +78,11 @@ final class RowTransform {
       }
     }
     Row newRow = row(initial);
-    CallStack stack = CallStack.empty(new FunctionFolding(catalog, translator));
+    CallStack stack = CallStack.empty(new FunctionFolding(catalog, translator), caller);
     this.reads = stack.reads();
     for (FunctionTrigger trigger : triggers) {
-      CallStack inside = stack.push(catalog.routines().withoutInputs(trigger.function()));
+      CallStack inside =
+          stack.firing(trigger).push(catalog.routines().withoutInputs(trigger.function()));
       new TriggerBody(inside, bindings, trigger, event, row(stored), newRow).evaluate();
     }
     initial.forEach(

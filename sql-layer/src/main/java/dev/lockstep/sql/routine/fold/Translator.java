@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.routine.variable.Constants;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.type.SqlType;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The stages of the pipeline that follow the folding of functions. */
-public interface Translator {
+public interface Translator extends Constants {
 
   /** Expands and lowers a statement, without compiling it or firing its triggers. */
   String lower(String sql) throws StatementException, SQLException;

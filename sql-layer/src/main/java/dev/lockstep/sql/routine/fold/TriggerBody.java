@@ -2,13 +2,17 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.routine.fold.Environment.Row;
 import dev.lockstep.sql.routine.fold.Environment.Slot;
+import dev.lockstep.sql.routine.variable.ExecutedStatement;
+import dev.lockstep.sql.routine.variable.ExecutedTexts;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.PlStatement;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.Map;
@@ -45,16 +49,16 @@ final class TriggerBody extends BodyEvaluator {
             "tg_name", trigger.name(),
             "tg_when", "BEFORE",
             "tg_level", "ROW",
-            "tg_table_name", trigger.table(),
-            "tg_relname", trigger.table(),
-            "tg_table_schema", "public")
+            "tg_table_name", QualifiedName.localPart(trigger.table()),
+            "tg_relname", QualifiedName.localPart(trigger.table()),
+            "tg_table_schema", QualifiedName.ofStored(trigger.table()).schema())
         .forEach(
             (name, value) -> variables.declare(name, new Slot(VariableType.TEXT, text(value))));
   }
 
   void evaluate() throws StatementException, SQLException {
     if (trigger.when() != null) {
-      path.branch(expression(trigger.when()));
+      path.branch(storedExpression(trigger.when()));
     }
     run();
     path.fail("2F005", "control reached end of trigger procedure without RETURN" + place());
@@ -84,6 +88,41 @@ final class TriggerBody extends BodyEvaluator {
       choice.append(" WHEN ").append(i).append(" THEN ").append(value);
     }
     return choice + " END)";
+  }
+
+  @Override
+  void executeDynamic(PlStatement.Sql statement) throws StatementException, SQLException {
+    ExecutedStatement executed =
+        new ExecutedTexts(
+                routine,
+                trigger,
+                event.name(),
+                catalog,
+                stack.namespace(),
+                stack.folding().translator())
+            .of(statement);
+    if (executed == null) {
+      return;
+    }
+    Environment parameters = new Environment(null, null);
+    parameters.setAbsent(absent);
+    for (int i = 0; i < executed.using().size(); i++) {
+      String value = executed.using().get(i);
+      Row row = rowNamed(value);
+      parameters.declare(
+          ExecutedStatement.parameter(i),
+          row != null
+              ? row
+              : new Slot(VariableType.of(ColumnType.ANY), path.compute(expression(value))));
+    }
+    Environment outer = variables;
+    variables = parameters;
+    BodyQuery query = query(executed.sql());
+    variables = outer;
+    if (statement.into().isEmpty()) {
+      throw unfoldable("has an EXECUTE without INTO");
+    }
+    selectInto(statement, query);
   }
 
   private static String text(String value) {

@@ -2,6 +2,7 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.pipeline.inference.NumberedText;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -39,7 +40,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
     }
     refuseReplace(target);
     if (catalog.routines().triggersOf(target.table()).stream()
-        .noneMatch(FunctionTrigger::isBefore)) {
+        .noneMatch(FunctionTrigger::isFolded)) {
       return lowered;
     } else if (written.explained() instanceof StatementTree.Merge) {
       throw Refusal.unsupported(
@@ -105,7 +106,18 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
   }
 
   /** Returns the effect of the triggers for a write of these columns, or null if none fires. */
-  RowTransform transform(String table, Event event, List<String> columns)
+  private RowTransform transform(String table, Event event, List<String> columns)
+      throws StatementException, SQLException {
+    return transform(table, event, columns, catalog.namespace());
+  }
+
+  /** Like {@link #transform(String, Event, List)}, for a trigger that SQLite stores. */
+  RowTransform storedTransform(String table, Event event, List<String> columns)
+      throws StatementException, SQLException {
+    return transform(table, event, columns, catalog.namespace().ofDefinition(table));
+  }
+
+  private RowTransform transform(String table, Event event, List<String> columns, Namespace caller)
       throws StatementException, SQLException {
     List<FunctionTrigger> fired = fired(table, event, columns);
     for (String column : columns) {
@@ -114,7 +126,9 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
             "%s has a BEFORE trigger, so its %s cannot be assigned".formatted(table, column));
       }
     }
-    return fired.isEmpty() ? null : new RowTransform(fired, event, columns, catalog, translator);
+    return fired.isEmpty()
+        ? null
+        : new RowTransform(fired, event, columns, catalog, caller, translator);
   }
 
   List<FunctionTrigger> fired(String table, Event event, List<String> columns) throws SQLException {
@@ -125,7 +139,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
         .filter(CatalogTable.Column::generated)
         .forEach(column -> assigned.add(column.name()));
     return catalog.routines().triggersOf(table).stream()
-        .filter(trigger -> trigger.isBefore() && trigger.events().contains(event))
+        .filter(trigger -> trigger.isFolded() && trigger.events().contains(event))
         .filter(
             trigger ->
                 event != Event.UPDATE
@@ -138,7 +152,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
   void refuseReplace(StatementTree.Target target) throws StatementException, SQLException {
     if (target.resolution() == Resolution.REPLACE
         && catalog.triggers(target.table()).stream()
-            .anyMatch(trigger -> Routines.isDerivedTrigger(trigger.name()))) {
+            .anyMatch(trigger -> trigger.name().startsWith(Routines.DERIVED_PREFIX))) {
       throw Refusal.unsupported(
           "REPLACE on %s would skip a BEFORE trigger; use INSERT … ON CONFLICT"
               .formatted(target.table()));

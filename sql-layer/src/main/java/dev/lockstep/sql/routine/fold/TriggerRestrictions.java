@@ -27,7 +27,8 @@ public record TriggerRestrictions(TriggerFolding folding) {
         catalog.columnsOf(trigger.table()).stream().map(CatalogTable.Column::name).toList();
     for (Event event : trigger.events()) {
       try {
-        new RowTransform(List.of(trigger), event, columns, catalog, folding.translator());
+        new RowTransform(
+            List.of(trigger), event, columns, catalog, catalog.namespace(), folding.translator());
       } catch (StatementException e) {
         if (List.of(Refusal.UNSUPPORTED, Refusal.SYNTAX).contains(e.error().sqlState())) {
           throw e;

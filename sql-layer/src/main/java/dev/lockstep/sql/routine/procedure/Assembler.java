@@ -54,6 +54,9 @@ final class Assembler {
   /** The line of the source that the next instructions come from. */
   int line;
 
+  /** Whether the leader interprets the routine wherever it can, so that nothing here is final. */
+  boolean isOnlyFallback;
+
   /** Null if all steps were bound. Later errors may only follow from the first. */
   Unbound firstUnbound;
 
@@ -147,6 +150,14 @@ final class Assembler {
     add(at -> new Op.Raise(at, false, state, text, Op.NONE, Op.NONE));
   }
 
+  /** Raises an error that no handler catches, and that a new definition gets as a warning. */
+  void fail(String message) {
+    raise(Refusal.UNSUPPORTED, message);
+    if (firstUnbound == null) {
+      firstUnbound = new Unbound(line, message);
+    }
+  }
+
   void raiseIf(int condition, String sqlState, String message) {
     Label fine = new Label();
     jumpUnless(condition, fine);
@@ -163,11 +174,11 @@ final class Assembler {
     try {
       step.compile();
     } catch (StatementException e) {
-      if (isFinal(e)) {
+      if (isOnlyFallback ? e.isGivenUp() : isFinal(e)) {
         throw e;
       }
       entries.subList(start, entries.size()).clear();
-      if (firstUnbound == null) {
+      if (firstUnbound == null && (!isOnlyFallback || isMissingFeature(e))) {
         firstUnbound = new Unbound(line, e.error().message());
       }
       String state = e.error().sqlState();
@@ -177,6 +188,13 @@ final class Assembler {
                   mayHideErrors && PERHAPS_MISSING.contains(state) ? Refusal.UNSUPPORTED : state,
                   e.error().message()));
     }
+  }
+
+  /** Whether an error stays, whatever the routine's earlier steps define or assign. */
+  private static boolean isMissingFeature(StatementException e) {
+    String state = e.error().sqlState();
+    return state.equals(SqlState.UNDEFINED_FUNCTION.code())
+        || (state.equals(Refusal.UNSUPPORTED) && e.error().message().contains("not supported"));
   }
 
   private static boolean isFinal(StatementException e) {

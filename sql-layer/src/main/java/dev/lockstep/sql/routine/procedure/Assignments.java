@@ -1,13 +1,19 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.MaterializedView;
+import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.variable.RecordChoice;
+import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.value.ArrayType;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -25,7 +31,7 @@ import java.util.Set;
 record Assignments(Unit unit, Routine routine, Status status) {
 
   void declare(PlStatement.Variable variable, Scope scope) throws StatementException, SQLException {
-    RoutineType type = variable.type();
+    RoutineType type = NameResolution.ofVariable(variable.type(), unit.namespace);
     CatalogTable table = Signature.table(type, unit.catalog);
     if (table != null || type.kind() == RoutineType.Kind.RECORD) {
       declareRecord(variable, table == null ? List.of() : Field.of(table), scope);
@@ -94,16 +100,11 @@ record Assignments(Unit unit, Routine routine, Status status) {
     unit.requireNotNull(index, "the subscript in an assignment");
     Slot value =
         unit.values.evaluate(unit.resolve(assign.value(), scope), VariableType.of(type.element()));
-    String leavesGap =
-        "%s NOT BETWEEN 1 AND coalesce(cardinality(%s), 0) + 1".formatted(index.sql(), array.sql());
     unit.code.raiseIf(
-        unit.values.evaluate(leavesGap).register(),
+        unit.values.evaluate(ArrayElements.leavesGap(array.sql(), index.sql())).register(),
         Refusal.UNSUPPORTED,
-        "an assignment can only replace an element or add the next one; fill arrays from 1 up");
-    unit.values.assign(
-        "array_cat(array_append((%1$s)[1 : %2$s - 1], %3$s), (%1$s)[%2$s + 1 : 2147483647])"
-            .formatted(array.sql(), index.sql(), value.sql()),
-        array);
+        ArrayElements.GAP);
+    unit.values.assign(ArrayElements.replaced(array.sql(), index.sql(), value.sql()), array);
   }
 
   private void assignRecord(RecordVariable record, String value, Scope scope)
@@ -151,6 +152,12 @@ record Assignments(Unit unit, Routine routine, Status status) {
     if (sql.keyword().equals("CALL")) {
       call(sql.sql().substring("CALL".length()), scope);
       return;
+    } else if (sql.keyword().equals("REFRESH")) {
+      refresh(sql.sql());
+      return;
+    } else if (sql.execute() != null) {
+      executeDynamic(sql, scope);
+      return;
     }
     Rows rows = rows(sql.sql(), scope, false);
     if (sql.into().isEmpty() != rows.columns().isEmpty()) {
@@ -172,6 +179,38 @@ record Assignments(Unit unit, Routine routine, Status status) {
     }
     status.setFound(status.count());
     destination.complete(scope);
+  }
+
+  /** Compiles the EXECUTE of a trigger function, which may discard rows, and leaves FOUND alone. */
+  private void executeDynamic(PlStatement.Sql sql, Scope scope)
+      throws StatementException, SQLException {
+    Rows rows = unit.trigger.rowsOf(sql, scope, this);
+    if (rows == null) {
+      return;
+    } else if (!sql.into().isEmpty() && rows.columns().isEmpty()) {
+      throw Refusal.of(Refusal.SYNTAX, "INTO is used with a statement that returns no data");
+    }
+    Destination destination = Destination.of(sql.into(), rows.columns(), unit, scope);
+    rows.first(
+        sql.isStrict() ? Op.Expect.ONE : Op.Expect.ANY, destination.received(), status.count());
+    destination.complete(scope);
+  }
+
+  /** Only a trigger function gets here. Other routines run REFRESH as a step. */
+  private void refresh(String written) throws StatementException, SQLException {
+    String sql = NameResolution.ofBody(written, unit.namespace);
+    Definition.Refresh refresh = (Definition.Refresh) VariableResolver.parse(sql).tree();
+    MaterializedView view = MaterializedViewRules.refreshedBy(refresh, unit.catalog);
+    if (!refresh.withData()) {
+      throw Refusal.unsupported("a trigger cannot refresh WITH NO DATA; run that by itself");
+    } else if (!view.isPopulated()) {
+      throw Refusal.of(
+          SqlState.NOT_IN_PREREQUISITE_STATE,
+          "a trigger cannot populate %s; refresh it once by itself".formatted(view.name()));
+    }
+    for (AnalyzedStatement write : unit.program.translator.refresh(view)) {
+      unit.run(new Unit.Translated(write, List.of()), Op.Expect.ANY, List.of(), Op.NONE);
+    }
   }
 
   /** Resolves and prepares a statement of the body; see {@link Rows#of}. */

@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class BodyCompiler {
       throws StatementException, SQLException {
     Signature signature = Signature.of(routine, unit.catalog);
     boolean isSql = routine.language() == Routine.Language.SQL;
-    Scope scope = new Scope(outer, routine.name());
+    Scope scope = new Scope(outer, QualifiedName.localPart(routine.name()));
     List<Slot> inputs = signature.inputs().stream().map(unit.code::slot).toList();
     Deque<Slot> unnamed = new ArrayDeque<>(inputs);
     List<Slot> outputs = new ArrayList<>();
@@ -79,6 +80,9 @@ final class BodyCompiler {
     while (!rest.isEmpty()) {
       PlStatement.Sql statement = (PlStatement.Sql) rest.remove();
       code.line = statement.line();
+      if (leavesToSteps(statement)) {
+        return;
+      }
       code.attempt(() -> results.sql(statement, rest.isEmpty(), scope));
     }
   }
@@ -95,13 +99,30 @@ final class BodyCompiler {
       throws StatementException, SQLException {
     for (PlStatement statement : statements) {
       code.line = statement.line();
-      if (statement instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE")) {
-        // No handler catches this. What follows is never reached, and may need the EXECUTE's row.
-        code.raise(Refusal.UNSUPPORTED, Routine.NO_DYNAMIC_SQL);
+      if (!leavesToSteps(statement)) {
+        code.attempt(() -> statement(statement, scope));
+      } else if (!unit.program.isCheck || !code.isOnlyFallback) {
         return;
       }
-      code.attempt(() -> statement(statement, scope));
     }
+  }
+
+  /**
+   * Writes an error that no handler catches for a statement that needs steps. What follows it is
+   * never reached, and may need its effect.
+   */
+  private boolean leavesToSteps(PlStatement statement) {
+    if (routine.isTriggerFunction() || !Stepwise.isNeededBy(statement)) {
+      return false;
+    } else if (!Stepwise.isNeededBy(routine, unit.namespace)) {
+      code.fail(Stepwise.NEEDS_DIALECT);
+      return true;
+    }
+    boolean isInUpgrade = unit.catalog.dialect().isInUpgrade();
+    code.raise(Refusal.UNSUPPORTED, isInUpgrade ? Stepwise.NEEDS_UPGRADE : Stepwise.OUT_OF_PLACE);
+    unit.program.needsSteps = true;
+    code.isOnlyFallback = true;
+    return true;
   }
 
   private void statement(PlStatement any, Scope scope) throws StatementException, SQLException {

@@ -9,6 +9,7 @@ import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.FloatForms;
 import dev.lockstep.sql.runtime.value.ParameterCheck;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import java.util.ArrayList;
@@ -40,7 +41,11 @@ final class BoundValues {
     Map<Integer, ParameterCoercion> wanted = new HashMap<>();
     for (ParameterCoercion each : effects.parameters()) {
       int number = arguments.get(each.number() - 1) + 1;
-      wanted.put(number, new ParameterCoercion(number, each.type(), each.use(), each.column()));
+      // Other pieces may have the same cast, and must agree on its type.
+      boolean isCastFloat =
+          each.use() == ParameterCoercion.Use.CAST && each.type().equals(FloatForms.AS_LITERAL);
+      ColumnType type = isCastFloat ? ColumnType.REAL : each.type();
+      wanted.put(number, new ParameterCoercion(number, type, each.use(), each.column()));
     }
     for (int register : arguments) {
       if (register < count) {

@@ -25,7 +25,7 @@ import java.util.List;
  * expression reads their results from registers. A call under CASE, AND, OR or {@code coalesce}
  * runs only if its value is needed. Calls in subqueries stay, and are folded.
  */
-final class CallHoisting {
+public final class CallHoisting {
 
   private final Unit unit;
   private final EditedText text;
@@ -57,7 +57,8 @@ final class CallHoisting {
     return hoisting.text.current();
   }
 
-  static List<Expression> evaluatedOnce(StatementTree tree) {
+  /** Returns the values of a SELECT without FROM, or of an INSERT of one row; else none. */
+  public static List<Expression> evaluatedOnce(StatementTree tree) {
     QueryTree.Select select = null;
     if (tree instanceof StatementTree.Read read && read.waiting() == null) {
       select = FunctionSource.plainSelect(read.query());

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
@@ -13,6 +14,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.function.StoredCall;
@@ -46,7 +48,7 @@ final class Calls {
 
   /** Calls a function whose result is one value. */
   Slot scalar(Routine function, List<String> arguments) throws StatementException, SQLException {
-    requireKind(function, Routine.Kind.FUNCTION);
+    RoutineCall.requireKind(function, Routine.Kind.FUNCTION);
     if (function.returnsSet() || Signature.of(function, unit.catalog).returnsRow()) {
       throw onlyInFrom(function);
     }
@@ -62,7 +64,7 @@ final class Calls {
   /** Calls a function. Returns its results, unless it sends a set to the cursor. */
   List<Slot> function(Routine function, List<String> arguments, int cursor)
       throws StatementException, SQLException {
-    requireKind(function, Routine.Kind.FUNCTION);
+    RoutineCall.requireKind(function, Routine.Kind.FUNCTION);
     if (function.isTriggerFunction()) {
       throw Refusal.unsupported("trigger functions can only be called as triggers");
     }
@@ -72,7 +74,9 @@ final class Calls {
   /** Returns a function's columns. The type {@code void} counts as an empty text. */
   List<Field> resultsOf(Routine function) throws StatementException, SQLException {
     List<Field> results = Signature.of(function, unit.catalog).results();
-    return results.isEmpty() ? List.of(new Field(function.name(), VariableType.TEXT)) : results;
+    return results.isEmpty()
+        ? List.of(new Field(QualifiedName.localPart(function.name()), VariableType.TEXT))
+        : results;
   }
 
   /**
@@ -94,7 +98,7 @@ final class Calls {
     List<String> arguments = CallHoisting.inArguments(sql, node.operands(), unit);
     StoredCall choice = choose(node.name(), arguments);
     Routine procedure = choice.routine();
-    requireKind(procedure, Routine.Kind.PROCEDURE);
+    RoutineCall.requireKind(procedure, Routine.Kind.PROCEDURE);
     List<String> written =
         RoutineCall.withDefaults(
             procedure,
@@ -108,17 +112,6 @@ final class Calls {
             .filter(i -> procedure.parameters().get(i).isOutput())
             .mapToObj(written::get)
             .toList());
-  }
-
-  private static void requireKind(Routine routine, Routine.Kind kind) throws StatementException {
-    if (routine.kind() != kind) {
-      throw Refusal.of(
-          SqlState.WRONG_OBJECT_TYPE,
-          routine.name()
-              + (kind == Routine.Kind.FUNCTION
-                  ? " is a procedure; use CALL"
-                  : " is not a procedure; use SELECT"));
-    }
   }
 
   private List<Slot> call(Routine routine, List<String> given, List<Field> columns, int cursor)
@@ -137,7 +130,9 @@ final class Calls {
         inputs.add(unit.values.evaluate(argument, type).register());
       }
     }
-    int index = unit.program.add(routine, unit.asCaller);
+    int index = unit.program.add(routine, unit.asCaller, unit.namespace);
+    unit.code.isOnlyFallback |=
+        !unit.equals(unit.program.main) && Stepwise.isNeededBy(routine, unit.namespace);
     List<Slot> results = routine.returnsSet() ? List.of() : unit.code.slots(columns);
     unit.code.add(line -> new Op.Call(line, index, inputs, Slot.registers(results), cursor));
     return results;
@@ -186,12 +181,17 @@ final class Calls {
 
   /** Whether a routine, or one that it names, has a verb that changes rows. */
   boolean mayWrite(Routine routine, Set<String> visited) {
+    return mayWrite(routine, unit.namespace, visited);
+  }
+
+  private static boolean mayWrite(Routine routine, Namespace caller, Set<String> visited) {
+    Namespace inside = caller.inside(routine);
     Words words = Words.of(visited.add(routine.sql()) ? routine.source() : "");
     for (int i = 0; i < words.size(); i++) {
-      List<Routine> callees = unit.catalog.routines().named(words.unquoted(i));
-      if (words.isOneOf(i, "INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE")
+      List<Routine> callees = inside.routinesAt(words, i);
+      if (words.isOneOf(i, "INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE", "REFRESH")
           || words.are(i, "REPLACE", "INTO")
-          || callees.stream().anyMatch(callee -> mayWrite(callee, visited))) {
+          || callees.stream().anyMatch(callee -> mayWrite(callee, inside, visited))) {
         return true;
       }
     }

@@ -14,6 +14,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -50,7 +51,7 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
   /** Translates a DO block. */
   public AnalyzedStatement block(Routine block) throws StatementException, SQLException {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
-    int index = program.add(block, true);
+    int index = program.add(block, true, program.main.namespace);
     program.main.code.add(line -> new Op.Call(line, index, List.of(), List.of(), Op.NONE));
     return statement(program, block.sql(), List.of());
   }
@@ -100,7 +101,10 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
     for (QueryTree.Output output : select.outputs()) {
       if (output.alias() == null && select.from().isEmpty() && !select.isValues()) {
         String value = output.span().in(sql);
-        String label = output.expression().form() == Form.CALL ? output.expression().name() : value;
+        String label =
+            output.expression().form() == Form.CALL
+                ? QualifiedName.localPart(output.expression().name())
+                : value;
         if (catalog.dialect().isPostgresql()) {
           label = PostgresLabels.of(output);
         }

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A column of a query, a record or a routine's result. */
-record Field(String name, VariableType type) {
+public record Field(String name, VariableType type) {
 
-  static List<Field> of(CatalogTable table) {
+  public static List<Field> of(CatalogTable table) {
     return table.columns().stream()
         .map(column -> new Field(column.name(), VariableType.ofColumn(table, column)))
         .toList();
   }
 
-  static List<Field> of(AnalyzedStatement statement) {
+  public static List<Field> of(AnalyzedStatement statement) {
     List<ColumnType> bound = statement.mode().resultTypes();
     List<Field> fields = new ArrayList<>();
     for (ColumnInfo column : statement.columns()) {

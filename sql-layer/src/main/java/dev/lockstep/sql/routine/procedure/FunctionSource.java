@@ -12,6 +12,7 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import java.util.Objects;
  *
  * @param join null if the call stands in the select list
  */
-record FunctionSource(
+public record FunctionSource(
     String name, List<Expression> arguments, List<Output> outputs, QueryTree.Join join) {
 
   /** A column of the query, with its position among the function's results. */
@@ -81,7 +82,8 @@ record FunctionSource(
         : null;
   }
 
-  static boolean isCall(Expression node, Routines routines) {
+  /** Whether a node calls a stored routine. */
+  public static boolean isCall(Expression node, Routines routines) {
     return node.detail() instanceof Detail.Call call
         && !call.distinct()
         && !call.star()
@@ -94,7 +96,9 @@ record FunctionSource(
   List<Selected> select(Routine function, List<Field> results, boolean returnsRow)
       throws StatementException {
     if (join == null && !returnsRow) {
-      String label = Objects.requireNonNullElse(outputs.get(0).alias(), function.name());
+      String label =
+          Objects.requireNonNullElse(
+              outputs.get(0).alias(), QualifiedName.localPart(function.name()));
       return List.of(new Selected(new Field(label, results.get(0).type()), 0));
     }
     List<Selected> selected = new ArrayList<>();

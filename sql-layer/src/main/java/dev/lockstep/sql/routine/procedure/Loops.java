@@ -98,7 +98,13 @@ record Loops(Unit unit, BodyCompiler body, Assignments statements) {
 
   private void overQuery(PlStatement.ForQuery loop, Scope scope)
       throws StatementException, SQLException {
-    Rows rows = statements.rows(loop.query(), scope, false);
+    Rows rows =
+        loop.execute() == null
+            ? statements.rows(loop.query(), scope, false)
+            : unit.trigger.rowsOf(loop, scope, statements);
+    if (rows == null) {
+      return;
+    }
     Destination row = Destination.of(loop.targets(), rows.columns(), unit, scope);
     Label start = new Label();
     Label end = new Label();

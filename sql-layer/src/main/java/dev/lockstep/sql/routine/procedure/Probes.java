@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.Words;
@@ -106,7 +107,8 @@ public record Probes(Connection connection, Catalog catalog) {
 
   private List<String> plan(String sql) throws SQLException {
     List<String> lines = new ArrayList<>();
-    try (PreparedStatement explain = connection.prepareStatement("EXPLAIN QUERY PLAN " + sql);
+    try (PreparedStatement explain =
+            connection.prepareStatement("EXPLAIN QUERY PLAN " + Candidates.without(sql));
         ResultSet row = explain.executeQuery()) {
       while (row.next()) {
         lines.add(row.getString("detail"));

@@ -1,7 +1,9 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
+import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
@@ -13,13 +15,12 @@ import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,8 +47,17 @@ public final class ProgramCompiler {
   /** Whether a unit has a handler for OTHERS. */
   boolean catchesOthers;
 
+  /** Whether a unit has a statement that only {@linkplain Stepwise steps} can run. */
+  boolean needsSteps;
+
+  /** Whether the program only serves to find errors, also in statements that it cannot reach. */
+  boolean isCheck;
+
   /** Whether a unit has a LOOP or WHILE. */
   boolean mayNeverEnd;
+
+  /** The units of triggers, each once for every level that it adds to their depth. */
+  final List<Integer> triggerLevels = new ArrayList<>();
 
   private final List<Entry> entries = new ArrayList<>();
   private final Map<List<Object>, Integer> indexes = new HashMap<>();
@@ -57,7 +67,7 @@ public final class ProgramCompiler {
   ProgramCompiler(Catalog catalog, StatementTranslator translator, int boundValues) {
     this.catalog = catalog;
     this.translator = translator;
-    this.main = new Unit(this, VariableConflict.USE_COLUMN, true, boundValues);
+    this.main = new Unit(this, boundValues);
     entries.add(new Entry("", main, () -> {}));
   }
 
@@ -69,8 +79,9 @@ public final class ProgramCompiler {
   public static List<String> check(Routine routine, Catalog catalog, StatementTranslator translator)
       throws StatementException, SQLException {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
+    program.isCheck = true;
     if (!routine.isTriggerFunction()) {
-      compile(program.entries.get(program.add(routine, false)));
+      compile(program.entries.get(program.add(routine, false, program.main.namespace)));
     }
     return program.warnings();
   }
@@ -89,45 +100,75 @@ public final class ProgramCompiler {
   }
 
   /** Returns the index of a routine's unit, which is compiled later. */
-  int add(Routine routine, boolean needsRight) {
+  int add(Routine routine, boolean needsRight, Namespace caller) {
     if (needsRight && routine.kind() != Routine.Kind.DO) {
       rights.putAll(RoutineRights.toCall(routine, catalog.routines()).tables());
     }
     boolean asCaller = needsRight && !routine.isSecurityDefiner();
-    Unit unit = new Unit(this, routine.variableConflict(), asCaller, 0);
+    Unit unit = new Unit(this, routine, caller.inside(routine), asCaller);
     return indexOf(
-        List.of(routine.sql(), asCaller),
+        List.of(routine.sql(), asCaller, unit.namespace.path()),
         new Entry(nameOf(routine), unit, () -> BodyCompiler.compile(routine, unit, null)));
   }
 
-  /**
-   * Returns the index of the unit for one event of an AFTER trigger, which is compiled later. Its
-   * arguments are all columns of the old row, and then those of the new one.
-   */
-  int addTrigger(FunctionTrigger trigger, Definition.Event event) {
+  /** Returns the index of the {@link TriggerUnit} for one operation, which is compiled later. */
+  int addTrigger(FunctionTrigger trigger, String operation, Namespace caller) {
+    return addTrigger(trigger, operation, caller, TriggerUnit.Origin.WRITE);
+  }
+
+  int addTrigger(
+      FunctionTrigger trigger, String operation, Namespace caller, TriggerUnit.Origin origin) {
     Routine function = catalog.routines().withoutInputs(trigger.function());
-    Unit unit = new Unit(this, function.variableConflict(), false, 0);
-    Step body =
-        () -> {
-          Scope scope = TriggerVariables.declare(trigger, event, unit);
-          if (trigger.when() != null) {
-            unit.values.jumpUnless(unit.resolve(trigger.when(), scope), scope.exit);
-          }
-          BodyCompiler.compile(function, unit, scope);
-          unit.code.place(scope.exit);
-        };
-    return indexOf(List.of(trigger, event), new Entry(nameOf(function), unit, body));
+    Unit unit = new Unit(this, function, caller.firing(trigger).inside(function), false);
+    int index =
+        indexOf(
+            List.of(trigger, operation, unit.namespace.path(), origin),
+            new Entry(
+                nameOf(function),
+                unit,
+                () -> new TriggerUnit(trigger, operation, function, unit).compile(origin)));
+    if (!triggerLevels.contains(index)) {
+      triggerLevels.addAll(
+          Collections.nCopies(origin == TriggerUnit.Origin.KEY_ACTION ? 2 : 1, index));
+    }
+    return index;
+  }
+
+  /** Adds a unit that errors do not name, and returns its index. The caller compiles it. */
+  int addHelper(Unit unit) {
+    return indexOf(List.of(unit), new Entry("", unit, () -> {}));
+  }
+
+  /** Demands a right of the caller that no statement of the program shows. */
+  void require(String table, Privilege privilege) {
+    rights.merge(SqlNames.lower(table), privilege.bit(), (a, b) -> a | b);
   }
 
   /** Adds the units of the triggers that a write fires. */
   List<Op.Reaction> reactions(List<Firing> firings) {
+    return reactions(firings, main.namespace);
+  }
+
+  /** Like {@link #reactions(List)}, for a write in a routine. */
+  List<Op.Reaction> reactions(List<Firing> firings, Namespace caller) {
     List<Op.Reaction> reactions = new ArrayList<>();
     for (Firing each : firings) {
+      TriggerUnit.Origin origin =
+          each.moment() == Op.Moment.BEFORE_STATEMENT && each.level() > 0
+              ? TriggerUnit.Origin.KEY_ACTION
+              : TriggerUnit.Origin.WRITE;
       List<Integer> units =
-          each.triggers().stream().map(trigger -> addTrigger(trigger, each.event())).toList();
+          each.triggers().stream()
+              .map(trigger -> addTrigger(trigger, each.operation(), caller, origin))
+              .toList();
       reactions.add(
           new Op.Reaction(
-              each.table(), each.event().name(), each.level(), units, each.cascadeUse()));
+              each.table(),
+              each.operation(),
+              each.level(),
+              units,
+              each.cascadeUse(),
+              each.moment()));
     }
     return reactions;
   }
@@ -139,7 +180,8 @@ public final class ProgramCompiler {
     return indexes.get(key);
   }
 
-  private static String nameOf(Routine routine) {
+  /** Returns what errors call a routine. */
+  public static String nameOf(Routine routine) {
     return routine.kind() == Routine.Kind.DO
         ? "DO block"
         : SqlNames.lower(routine.kind().name()) + " " + routine.name();
@@ -178,7 +220,9 @@ public final class ProgramCompiler {
     return new ProgramFacts(
         code,
         parts.stream().map(this::withCostOfRepetition).toList(),
-        new RequiredRights(rights, 0));
+        new RequiredRights(rights, 0),
+        // Until all members can apply such a call, its program runs as in earlier versions.
+        needsSteps && !code.hasAnswer() && !catalog.dialect().isInUpgrade());
   }
 
   /**

@@ -23,7 +23,9 @@ record Results(
 
   /** Compiles RETURN. Without a value, this is also the end of the body. */
   void leave(String value, Scope scope) throws StatementException, SQLException {
-    if (routine.returnsSet() || (routine.isTriggerFunction() && value != null)) {
+    if (unit.trigger != null && value != null) {
+      unit.trigger.leave(value, scope, statements);
+    } else if (routine.returnsSet() || (routine.isTriggerFunction() && value != null)) {
       unit.code.leave(List.of());
     } else if (value != null) {
       unit.code.leave(converted(value, scope, scope.openTries));

@@ -3,6 +3,7 @@ package dev.lockstep.sql.routine.procedure;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
+import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -36,7 +37,10 @@ sealed interface Rows {
       throws StatementException, SQLException {
     ParsedStatement statement = VariableResolver.parse(sql);
     FunctionSource source = FunctionSource.of(statement, unit.catalog.routines());
-    if (source == null) {
+    if (ViewWrite.isMeantBy(statement, unit.catalog.routines())) {
+      return ViewWrite.inRoutine(
+          VariableResolver.parse(CallHoisting.inStatement(statement, unit)), unit);
+    } else if (source == null) {
       return new OfStatement(unit, unit.translate(CallHoisting.inStatement(statement, unit)));
     }
     List<String> arguments = CallHoisting.inArguments(statement.sql(), source.arguments(), unit);
@@ -76,6 +80,25 @@ sealed interface Rows {
       Label next = unit.code.here();
       unit.code.next(cursor, Slot.registers(into), exit);
       return next;
+    }
+  }
+
+  /** Rows that only give the count of a write without RETURNING. */
+  record Counted(Rows rows) implements Rows {
+    @Override
+    public List<Field> columns() {
+      return List.of();
+    }
+
+    @Override
+    public void first(Op.Expect expect, List<Slot> into, int count)
+        throws StatementException, SQLException {
+      rows.first(expect, into, count);
+    }
+
+    @Override
+    public Label loop(List<Slot> into, Label exit) throws StatementException {
+      throw Refusal.of(Refusal.SYNTAX, "a loop needs rows; add RETURNING");
     }
   }
 

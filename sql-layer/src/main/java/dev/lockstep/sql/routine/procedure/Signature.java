@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.Routine.Parameter;
 import dev.lockstep.sql.syntax.routine.RoutineType;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,9 +23,10 @@ import java.util.Objects;
  * @param results the outputs, or the columns of the returned type; empty for {@code void}
  * @param returnsRow whether the results are the fields of a record
  */
-record Signature(List<VariableType> inputs, List<Field> results, boolean returnsRow) {
+public record Signature(List<VariableType> inputs, List<Field> results, boolean returnsRow) {
 
-  static Signature of(Routine routine, Catalog catalog) throws StatementException, SQLException {
+  public static Signature of(Routine routine, Catalog catalog)
+      throws StatementException, SQLException {
     List<VariableType> inputs = new ArrayList<>();
     for (Parameter input : routine.inputs()) {
       inputs.add(scalar(input.type(), catalog).withoutModifiers());
@@ -47,12 +49,15 @@ record Signature(List<VariableType> inputs, List<Field> results, boolean returns
         ? new Signature(inputs, Field.of(table), true)
         : new Signature(
             inputs,
-            List.of(new Field(routine.name(), scalar(returns, catalog).withoutModifiers())),
+            List.of(
+                new Field(
+                    QualifiedName.localPart(routine.name()),
+                    scalar(returns, catalog).withoutModifiers())),
             false);
   }
 
   /** Returns the table whose rows have a type, or null if it is no row type. */
-  static CatalogTable table(RoutineType type, Catalog catalog)
+  public static CatalogTable table(RoutineType type, Catalog catalog)
       throws StatementException, SQLException {
     if (type.kind() == RoutineType.Kind.ROW_OF) {
       return existing(type.name(), catalog);
@@ -67,7 +72,7 @@ record Signature(List<VariableType> inputs, List<Field> results, boolean returns
     return type.kind() == RoutineType.Kind.NAMED && mayBeTable ? catalog.table(type.name()) : null;
   }
 
-  static VariableType scalar(RoutineType type, Catalog catalog)
+  public static VariableType scalar(RoutineType type, Catalog catalog)
       throws StatementException, SQLException {
     if (type.kind() == RoutineType.Kind.TYPE_OF) {
       CatalogTable table = existing(type.path().get(Math.max(0, type.path().size() - 2)), catalog);
@@ -76,6 +81,9 @@ record Signature(List<VariableType> inputs, List<Field> results, boolean returns
         throw Refusal.of(SqlState.UNDEFINED_COLUMN, "no such column: " + type.text());
       }
       return VariableType.ofColumn(table, column);
+    } else if (type.isCursor()) {
+      throw Refusal.unsupported(
+          "a cursor cannot be a parameter or a result; return the rows with RETURN QUERY");
     } else if (type.kind() != RoutineType.Kind.NAMED || table(type, catalog) != null) {
       throw Refusal.unsupported(
           "the type " + type.text() + " is not supported here; use a parameter for each column");

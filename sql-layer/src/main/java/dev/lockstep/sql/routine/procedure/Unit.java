@@ -1,17 +1,21 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.StatementBuilder;
-import dev.lockstep.sql.routine.trigger.Firing;
+import dev.lockstep.sql.resolve.NameResolution;
+import dev.lockstep.sql.routine.trigger.Firings;
 import dev.lockstep.sql.routine.variable.RoutineCall;
+import dev.lockstep.sql.routine.variable.TriggerConstants;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlToken;
@@ -43,12 +47,37 @@ final class Unit {
   /** Whether the caller needs the rights for this routine's statements. */
   final boolean asCaller;
 
+  /** Gives the names in the routine's body their meaning. */
+  final Namespace namespace;
+
+  /** Null unless the routine is the function of a trigger. */
+  TriggerUnit trigger;
+
   private final VariableConflict conflict;
 
-  Unit(ProgramCompiler program, VariableConflict conflict, boolean asCaller, int boundValues) {
+  /** Whether the unit has the client's statement, whose names are stored names already. */
+  private final boolean isOfClient;
+
+  /** Begins the unit for the client's statement. */
+  Unit(ProgramCompiler program, int boundValues) {
+    this(program, null, program.catalog.namespace(), true, boundValues);
+  }
+
+  Unit(ProgramCompiler program, Routine routine, Namespace namespace, boolean asCaller) {
+    this(program, routine, namespace, asCaller, 0);
+  }
+
+  private Unit(
+      ProgramCompiler program,
+      Routine routine,
+      Namespace namespace,
+      boolean asCaller,
+      int boundValues) {
+    this.namespace = namespace;
+    this.isOfClient = routine == null;
     this.program = program;
     this.catalog = program.catalog;
-    this.conflict = conflict;
+    this.conflict = isOfClient ? VariableConflict.USE_COLUMN : routine.variableConflict();
     this.asCaller = asCaller;
     this.bound = new BoundValues(boundValues);
     for (int i = 0; i < boundValues; i++) {
@@ -56,21 +85,27 @@ final class Unit {
     }
   }
 
-  String resolveStatement(String sql, Scope scope) throws StatementException, SQLException {
-    return VariableResolver.inStatement(prepared(sql), catalog, scope, conflict);
+  String resolveStatement(String written, Scope scope) throws StatementException, SQLException {
+    String sql = trigger == null ? written : trigger.transitions().inStatement(written);
+    String named = isOfClient ? sql : NameResolution.ofBody(sql, namespace);
+    return VariableResolver.inStatement(prepared(named, scope), catalog, scope, conflict);
   }
 
-  String resolve(String expression, Scope scope) throws StatementException, SQLException {
-    return VariableResolver.inExpression(prepared(expression), catalog, scope, conflict);
+  String resolve(String written, Scope scope) throws StatementException, SQLException {
+    String expression = trigger == null ? written : trigger.transitions().inExpression(written);
+    return resolveStored(
+        isOfClient ? expression : NameResolution.ofExpression(expression, namespace), scope);
   }
 
-  private String prepared(String sql) throws StatementException {
-    Words words = new Words(sql, ClientTokens.of(sql));
-    // TG_ARGV is the only array that begins at 0.
+  /** Like {@link #resolve}, for an expression that has stored names. */
+  String resolveStored(String expression, Scope scope) throws StatementException, SQLException {
+    return VariableResolver.inExpression(prepared(expression, scope), catalog, scope, conflict);
+  }
+
+  private String prepared(String written, Scope scope) throws StatementException {
+    String sql = isOfClient ? written : TriggerDepth.resolve(written, scope, this);
     return RoutineCall.withPositionalArguments(
-        words.replaceEach(
-            i -> i > 0 && words.isSymbol(i, '[') && words.are(i - 1, "TG_ARGV") ? "[1 + " : null),
-        catalog.routines());
+        TriggerConstants.withArgumentsFromOne(sql), catalog.routines());
   }
 
   /** Translates resolved SQL, without writing an instruction. */
@@ -132,7 +167,7 @@ final class Unit {
         changes ? Op.Effect.CHANGE : Op.Effect.QUERY,
         part.sql(),
         arguments,
-        program.reactions(Firing.of(statement, catalog)));
+        program.reactions(new Firings(catalog, program.translator).of(statement), namespace));
   }
 
   private void charge(List<String> probes, List<Integer> arguments) {

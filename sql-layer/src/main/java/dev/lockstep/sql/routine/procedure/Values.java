@@ -53,7 +53,7 @@ final class Values {
       return new Slot(variable.register(), type, Set.of());
     } else if (sql.matches("\\?\\d++") && type.domain() == null && unit.bound.count > 0) {
       int number = Integer.parseInt(sql.substring(1));
-      ColumnType target = unit.catalog.types().withLabels(type.column());
+      ColumnType target = unit.catalog.types().withLabels(type.column().widened());
       unit.bound.convert(
           number, new ParameterCoercion(number, target, ParameterCoercion.Use.CAST, null));
       return new Slot(number - 1, type, Set.of());

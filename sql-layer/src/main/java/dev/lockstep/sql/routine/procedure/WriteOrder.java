@@ -4,7 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
-import dev.lockstep.sql.routine.trigger.Firing;
+import dev.lockstep.sql.routine.trigger.Firings;
 import dev.lockstep.sql.routine.trigger.UsedTables;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
@@ -65,7 +65,7 @@ final class WriteOrder {
     if (piece.writes()) {
       // The check of a foreign key should see the earlier writes, so only named tables count.
       boolean readsOthers = piece.callerView() != null || hasView(sources);
-      seen.retainAll(readsOthers ? UsedTables.in(piece.sql(), catalog) : sources);
+      seen.retainAll(readsOthers ? UsedTables.in(piece.sql(), catalog, translator) : sources);
     }
     for (Use first : writes) {
       String conflict = conflict(first, next, seen);
@@ -85,7 +85,7 @@ final class WriteOrder {
         return "%s and %s both change the table %s; send them as two statements"
             .formatted(first.name, next.name, table);
       } else if (seen.contains(table)) {
-        return ("%s reads the table %s, which %s changes; read it in a common table of its own,"
+        return ("%s reads the table %s, which %s changes; read it in a CTE of its own,"
                 + " or add its columns to RETURNING")
             .formatted(next.name, table, first.name);
       }
@@ -141,7 +141,7 @@ final class WriteOrder {
 
   private TableAccess triggersOf(AnalyzedStatement piece) throws StatementException, SQLException {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
-    program.reactions(Firing.of(piece, catalog));
+    program.reactions(new Firings(catalog, translator).of(piece));
     TableAccess all = TableAccess.NONE;
     for (ProgramFacts.Part part : program.build(List.of()).parts()) {
       all = all.and(translator.tables(part.statement()));

@@ -9,10 +9,12 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.WritingWith.Piece;
 import dev.lockstep.sql.syntax.WritingWith.Table;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +60,17 @@ public final class WritingCommonTables {
     this.order = new WriteOrder(program.catalog, program.translator);
   }
 
-  /** Translates a statement that {@link WritingWith#isMeantBy} accepts. */
+  /** Whether a statement begins with a WITH clause in which a common table locks rows. */
+  public static boolean locksIn(StatementShape shape) {
+    try {
+      return shape.word(0).equals("WITH")
+          && WritingWith.parse(shape.sql()).tables().stream().anyMatch(each -> each.body().locks());
+    } catch (StatementException invalid) {
+      return false;
+    }
+  }
+
+  /** Translates a statement that {@link WritingWith#isMeantBy} or {@link #locksIn} accepts. */
   public static AnalyzedStatement translate(
       String written, Catalog catalog, StatementTranslator translator)
       throws StatementException, SQLException {
@@ -96,11 +108,13 @@ public final class WritingCommonTables {
     for (Table table : statement.tables()) {
       List<Piece> users = roots.stream().filter(root -> usedBy(root).contains(table)).toList();
       boolean isLate = !users.isEmpty() && !users.equals(roots.subList(0, 1));
+      boolean isLocked =
+          table.body().locks() && !users.isEmpty() && (isLate || !takesLockingSubquery(roots));
       if (table.body().writes() || followsWrite(table.body())) {
-        if (table.body().writes() || users.size() > 1) {
+        if (table.body().writes() || users.size() > 1 || isLocked) {
           later.add(table);
         }
-      } else if (users.size() > 1 || (readsFirst && isLate)) {
+      } else if (users.size() > 1 || (readsFirst && isLate) || isLocked) {
         compute(table);
       }
     }
@@ -116,6 +130,13 @@ public final class WritingCommonTables {
     return whole.withMode(program.main.bound.effectsOfPieces(written, pieces), whole.columns());
   }
 
+  /** Whether the first write can lock the rows of its only common table by itself. */
+  private boolean takesLockingSubquery(List<Piece> roots) {
+    return roots.size() > 1
+        && roots.get(0).tree() instanceof StatementTree.SearchedChange
+        && usedBy(roots.get(0)).size() == 1;
+  }
+
   private void checkNames() throws StatementException {
     Set<String> names = new HashSet<>();
     for (Table table : lastToFirst()) {
@@ -125,7 +146,7 @@ public final class WritingCommonTables {
           && (!Collections.disjoint(sources, names)
               || (table.body().writes() && sources.contains(name)))) {
         throw Refusal.unsupported(
-            "beside a common table that changes rows, %s can only read those before it"
+            "beside a CTE that changes rows, %s can only read those before it"
                 .formatted(table.name()));
       } else if (!names.add(name)) {
         throw Refusal.of(SqlState.DUPLICATE_ALIAS, "duplicate WITH table name: " + table.name());
@@ -171,8 +192,7 @@ public final class WritingCommonTables {
     } else if (Stream.concat(
             statement.tables().stream().map(Table::body), Stream.of(statement.main()))
         .anyMatch(piece -> usedBy(piece).contains(table))) {
-      throw Refusal.unsupported(
-          "the common table %s has no RETURNING clause".formatted(table.name()));
+      throw Refusal.unsupported("the CTE %s has no RETURNING clause".formatted(table.name()));
     }
     computed.add(table);
   }
@@ -243,6 +263,11 @@ public final class WritingCommonTables {
 
   private Unit.Translated translate(String name, Piece piece, String sql)
       throws StatementException, SQLException, Conflict {
+    if (ViewWrite.firesTrigger(piece.tree(), program.catalog.routines())) {
+      throw Refusal.unsupported(
+          "INSTEAD OF triggers cannot fire in or beside a CTE that changes or locks rows; write"
+              + " to the view in a statement of its own");
+    }
     Unit.Translated translated = program.main.translate(sql);
     Set<String> sources = new HashSet<>(piece.relations());
     usedBy(piece).stream()

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param columns those that an UPDATE assigns
  * @param replaces whether it deletes the rows that it conflicts with
  */
-record TableChange(String table, Event event, Set<String> columns, boolean replaces) {
+public record TableChange(String table, Event event, Set<String> columns, boolean replaces) {
 
   private static TableChange of(String table, Event event, List<String> columns, boolean replaces) {
     Set<String> names = columns.stream().map(SqlNames::lower).collect(Collectors.toSet());
@@ -34,7 +34,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
   }
 
   /** Returns the changes of a statement's own table. */
-  static List<TableChange> of(StatementTree tree) {
+  public static List<TableChange> of(StatementTree tree) {
     List<TableChange> changes = new ArrayList<>();
     if (tree instanceof StatementTree.Insert insert) {
       changes.add(of(insert.target(), Event.INSERT, List.of()));
@@ -106,7 +106,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
   }
 
   /** Returns the changes that triggers in SQLite's style make in response. */
-  List<TableChange> ofSqliteTriggers(Catalog catalog) throws SQLException {
+  public List<TableChange> ofSqliteTriggers(Catalog catalog) throws SQLException {
     List<TableChange> changes = new ArrayList<>();
     for (SchemaObject stored : catalog.triggers(table)) {
       // The triggers that are generated for BEFORE functions only anticipate the cascades.
@@ -126,7 +126,8 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
   }
 
   /** Whether it fires a trigger with these events, and these columns after UPDATE OF. */
-  boolean fires(Set<Event> events, List<String> updateOf, Catalog catalog) throws SQLException {
+  public boolean fires(Set<Event> events, List<String> updateOf, Catalog catalog)
+      throws SQLException {
     return events.contains(event)
         && (event != Event.UPDATE || updateOf.isEmpty() || assignsAny(updateOf, catalog));
   }
@@ -149,7 +150,7 @@ record TableChange(String table, Event event, Set<String> columns, boolean repla
 
   private boolean hasBeforeUpdateTrigger(Catalog catalog) {
     return catalog.routines().triggersOf(table).stream()
-        .anyMatch(trigger -> trigger.isBefore() && trigger.events().contains(Event.UPDATE));
+        .anyMatch(trigger -> trigger.isFolded() && trigger.events().contains(Event.UPDATE));
   }
 
   private boolean assignsRowid(CatalogTable stored) {

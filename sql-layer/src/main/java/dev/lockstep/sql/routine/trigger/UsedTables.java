@@ -2,14 +2,21 @@ package dev.lockstep.sql.routine.trigger;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.Namespace.Space;
+import dev.lockstep.sql.routine.variable.Constants;
+import dev.lockstep.sql.routine.variable.ExecutedStatement;
+import dev.lockstep.sql.routine.variable.ExecutedTexts;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.PlStatement;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,40 +25,92 @@ import java.util.Set;
  */
 public final class UsedTables {
   private final Catalog catalog;
+
+  /** Null if triggers are not followed. */
+  private final Constants constants;
+
+  private final Set<String> written = new HashSet<>();
+  private final Set<String> read = new HashSet<>();
+  private final Set<FunctionTrigger> triggers = new HashSet<>();
   private final Set<String> tables = new HashSet<>();
   private final Set<String> routines = new HashSet<>();
 
-  private UsedTables(Catalog catalog) {
+  private UsedTables(Catalog catalog, Constants constants) {
     this.catalog = catalog;
+    this.constants = constants;
   }
 
-  /** Returns the names in lower case. */
-  static Set<String> of(FunctionTrigger trigger, Catalog catalog) throws SQLException {
-    UsedTables used = new UsedTables(catalog);
-    used.addRoutine(trigger.function());
-    return used.tables;
+  static UsedTables of(FunctionTrigger trigger, Catalog catalog, Constants constants)
+      throws SQLException {
+    UsedTables used = new UsedTables(catalog, constants);
+    used.addFunctionOf(trigger, catalog.namespace());
+    return used;
   }
 
   /** Returns the lower-case names of the tables that a statement may use. */
-  public static Set<String> in(String sql, Catalog catalog) throws SQLException {
-    UsedTables used = new UsedTables(catalog);
-    used.scan(sql);
+  public static Set<String> in(String sql, Catalog catalog, Constants constants)
+      throws SQLException {
+    UsedTables used = new UsedTables(catalog, constants);
+    used.scan(sql, catalog.namespace().ofStoredNames(), catalog.namespace());
     return used.tables;
   }
 
-  private void addRoutine(String name) throws SQLException {
-    for (Routine routine : catalog.routines().named(name)) {
+  /** Returns the tables that a statement searches, without those of its triggers. */
+  static Set<String> readBy(String sql, Catalog catalog) throws SQLException {
+    UsedTables used = new UsedTables(catalog, null);
+    used.scan(sql, catalog.namespace().ofStoredNames(), catalog.namespace());
+    return used.read;
+  }
+
+  /** Returns the names in lower case. */
+  Set<String> all() {
+    return tables;
+  }
+
+  Set<String> written() {
+    return written;
+  }
+
+  private void addRoutines(List<Routine> called, Namespace caller) throws SQLException {
+    for (Routine routine : called) {
       if (routines.add(routine.sql())) {
-        scan(routine.source());
+        Namespace inside = caller.inside(routine);
+        scan(routine.source(), inside, inside);
       }
     }
   }
 
-  private void scan(String sql) throws SQLException {
+  private void addFunctionOf(FunctionTrigger trigger, Namespace caller) throws SQLException {
+    if (constants == null || !triggers.add(trigger)) {
+      return;
+    }
+    addRoutines(catalog.routines().named(trigger.function()), caller.firing(trigger));
+    Routine function = catalog.routines().withoutInputs(trigger.function());
+    Namespace inside = caller.firing(trigger).inside(function);
+    for (String operation : trigger.operations()) {
+      ExecutedTexts texts =
+          new ExecutedTexts(function, trigger, operation, catalog, inside, constants);
+      for (PlStatement statement : function.body().flattened()) {
+        scan(executedBy(statement, texts), inside, inside);
+      }
+    }
+  }
+
+  private static String executedBy(PlStatement statement, ExecutedTexts texts) throws SQLException {
+    try {
+      ExecutedStatement executed = texts.of(statement);
+      return executed == null ? "" : executed.sql();
+    } catch (StatementException reportedWhenCompiled) {
+      return "";
+    }
+  }
+
+  /** Scans a text whose names have their meaning in {@code names}. */
+  private void scan(String sql, Namespace names, Namespace caller) throws SQLException {
     Words words = new Words(sql, ClientTokens.of(sql));
     for (int i = 1; i < words.size(); i++) {
       if (words.isSymbol(i + 1, '(')) {
-        addRoutine(words.unquoted(i));
+        addRoutines(names.routinesAt(words, i), caller);
       }
       boolean mayWrite =
           words.isOneOf(i - 1, "UPDATE", "INTO", "ONLY") || (i > 1 && words.are(i - 2, "DELETE"));
@@ -59,23 +118,28 @@ public final class UsedTables {
           words.isOneOf(i - 1, "FROM", "JOIN", "USING", "TABLE")
               || words.isSymbol(i - 1, ',')
               || words.isSymbol(i - 1, '(');
-      if ((mayRead || mayWrite) && !words.is(i, SqlToken.Type.STRING)) {
-        boolean hasSchema =
-            Set.of("public", "main").contains(SqlNames.lower(words.unquoted(i)))
-                && words.afterName(i) == i + 3;
-        addTable(words.unquoted(hasSchema ? i + 2 : i), mayWrite);
+      if ((mayRead || mayWrite) && words.tokens().get(i).isName()) {
+        String qualified = names.findAt(Space.RELATION, words, words.afterName(i) - 1);
+        String table = qualified == null ? names.findAt(Space.RELATION, words, i) : qualified;
+        if (table != null) {
+          addTable(table, mayWrite, caller);
+          if (!words.are(i - 1, "INTO") || (i > 1 && words.are(i - 2, "MERGE"))) {
+            read.add(SqlNames.lower(table));
+          }
+        }
       }
     }
   }
 
-  private void addTable(String name, boolean mayWrite) throws SQLException {
+  private void addTable(String name, boolean mayWrite, Namespace caller) throws SQLException {
     CatalogTable table = catalog.table(name);
     if (table != null && tables.add(SqlNames.lower(name)) && table.view() != null) {
-      scan(table.view());
+      scan(table.view(), caller.ofStoredNames(), caller);
     }
     if (mayWrite) {
+      written.add(SqlNames.lower(name));
       for (FunctionTrigger trigger : catalog.routines().triggersOf(name)) {
-        addRoutine(trigger.function());
+        addFunctionOf(trigger, caller);
       }
     }
   }

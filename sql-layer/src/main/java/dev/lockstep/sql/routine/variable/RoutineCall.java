@@ -8,6 +8,7 @@ import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParameterNumbers;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.Routine.Parameter;
+import dev.lockstep.sql.syntax.routine.RoutineText;
 import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -19,7 +20,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Matches the arguments of a call with a routine's parameters. */
 public final class RoutineCall {
@@ -59,6 +59,17 @@ public final class RoutineCall {
       throw mismatch(routine);
     }
     return all;
+  }
+
+  public static void requireKind(Routine routine, Routine.Kind kind) throws StatementException {
+    if (routine.kind() != kind) {
+      throw Refusal.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          routine.name()
+              + (kind == Routine.Kind.FUNCTION
+                  ? " is a procedure; use CALL"
+                  : " is not a procedure; use SELECT"));
+    }
   }
 
   public static StatementException mismatch(Routine routine) {
@@ -113,9 +124,7 @@ public final class RoutineCall {
   /** Quotes the names of called routines that only SQLite reserves, such as {@code add}. */
   private static String withQuotedNames(String sql, Routines routines) {
     String[] reserved =
-        Stream.of("add", "nothing", "index", "transaction", "commit", "delete")
-            .filter(routines::has)
-            .toArray(String[]::new);
+        RoutineText.SQLITE_KEYWORDS.stream().filter(routines::has).toArray(String[]::new);
     if (reserved.length == 0 || sql.regionMatches(true, 0, "ALTER", 0, "ALTER".length())) {
       return sql;
     }

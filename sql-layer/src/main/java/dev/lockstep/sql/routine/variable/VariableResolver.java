@@ -5,7 +5,6 @@ import dev.lockstep.sql.ddl.hint.MissingFeatures;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.DefaultSchema;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
@@ -18,6 +17,7 @@ import dev.lockstep.sql.syntax.QueryTree.Output;
 import dev.lockstep.sql.syntax.QueryTree.Select;
 import dev.lockstep.sql.syntax.Respelling;
 import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.routine.Routine.VariableConflict;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -55,6 +55,28 @@ public final class VariableResolver {
     return resolver.text.current();
   }
 
+  /** Like {@link #inStatement}, for a statement whose common tables change rows. */
+  public static String inWritingWith(
+      String written, Catalog catalog, Variables variables, VariableConflict conflict)
+      throws StatementException, SQLException {
+    String sql = WholeRecords.withoutStars(written, variables);
+    WritingWith statement = WritingWith.parse(sql);
+    VariableResolver resolver = new VariableResolver(sql, variables, conflict);
+    VisibleColumns scope = new VisibleColumns(catalog, null);
+    for (WritingWith.Table table : statement.tables()) {
+      resolver.statement(table.body().tree(), scope.nested());
+      String query = table.body().queryOfColumns(sql);
+      if (query != null) {
+        ParsedStatement with =
+            parse("WITH " + table.head().in(sql) + " AS (" + query + ") SELECT 1");
+        scope = scope.nested();
+        scope.add(((StatementTree.Read) with.tree()).query().with().get(0));
+      }
+    }
+    resolver.statement(statement.main().tree(), scope);
+    return resolver.text.current();
+  }
+
   /**
    * Replaces the variables of whatever may follow SELECT. Returns one expression, which is a
    * subquery if the text has further clauses.
@@ -77,7 +99,7 @@ public final class VariableResolver {
 
   /** Parses a statement of a body, after the respellings that a client's statement gets. */
   public static ParsedStatement parse(String written) throws StatementException {
-    String sql = DefaultSchema.withoutPrefixes(Respelling.withJoinedStrings(written));
+    String sql = Respelling.withJoinedStrings(written);
     try {
       return ParsedStatement.of(sql, Dialect.EXTENDED);
     } catch (StatementException failure) {

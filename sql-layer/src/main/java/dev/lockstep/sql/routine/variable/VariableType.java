@@ -6,14 +6,18 @@ import dev.lockstep.sql.catalog.Domain;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.value.ArrayText;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import java.sql.SQLException;
+import java.util.HexFormat;
 
 /**
  * The type of a scalar variable, parameter or field.
@@ -48,7 +52,9 @@ public record VariableType(ColumnType column, String name, String domain, boolea
       return of(type);
     }
     return switch (SqlNames.upper(written)) {
-      case "NAME", "MACADDR", "XML" -> TEXT;
+      // INET and CIDR are unknown only during an upgrade.
+      case "NAME", "INET", "CIDR", "MACADDR", "XML" -> TEXT;
+      case "REGCLASS", "REGTYPE" -> new VariableType(TEXT.column, written, null, false);
       case "BLOB" -> of(type);
 
       default ->
@@ -86,9 +92,48 @@ public record VariableType(ColumnType column, String name, String domain, boolea
         : "CAST(" + sql + " AS " + (isKey ? TypeNames.KEY : name) + ")";
   }
 
+  /** Returns one of SQLite's values as a constant of this type. */
+  public String constant(Object stored) {
+    if (stored instanceof byte[] bytes) {
+      return typed("x'" + HexFormat.of().formatHex(bytes) + "'");
+    } else if (stored instanceof String text) {
+      return typed(Words.string(withOffsets(text, column)));
+    }
+    boolean isReal = stored instanceof Double && column.kind() == ColumnType.Kind.REAL;
+    return typed(isReal ? Words.string(stored.toString()) : String.valueOf(stored));
+  }
+
+  /** Adds the offset without which a stored instant would be read in the session's time zone. */
+  private static String withOffsets(String stored, ColumnType type) {
+    if (type.variant() == ColumnType.Variant.WITH_ZONE) {
+      return stored.endsWith("infinity") ? stored : stored + "+00";
+    } else if (type.custom() instanceof ArrayType array
+        && array.element().variant() == ColumnType.Variant.WITH_ZONE) {
+      try {
+        return ArrayText.format(
+            ArrayText.parse(stored).stream()
+                .map(item -> item == null ? null : withOffsets(item, array.element()))
+                .toList());
+      } catch (InvalidValueException e) {
+        throw new IllegalArgumentException("not a stored array of instants", e);
+      }
+    }
+    return stored;
+  }
+
   /** Returns the type of a name that stands for such a variable. */
   public SqlType sqlType() {
     return SqlType.of(column).with(SqlType.Trait.KEY, isKey);
+  }
+
+  /** Whether a variable of this type holds an object's name, even if it gets the number. */
+  private static boolean namesObject(String type) {
+    return type.matches("(?i)regclass|regtype");
+  }
+
+  /** Whether a value is an object's number, and a variable of this type needs the name. */
+  public static boolean needsName(String type, Object stored) {
+    return namesObject(type) && stored instanceof String text && text.matches("\\d+");
   }
 
   /** Converts a value as an assignment does, which unlike a cast never cuts a text short. */
@@ -101,6 +146,9 @@ public record VariableType(ColumnType column, String name, String domain, boolea
         && array.element().size() != ColumnType.UNLIMITED) {
       value =
           Coercion.call("CAST(" + sql + " AS TEXT[])", array, ParameterCoercion.Use.ASSIGN, null);
+    }
+    if (name != null && namesObject(name)) {
+      return "CAST(" + typed(value) + " AS TEXT)";
     }
     return domain == null ? typed(value) : "CAST(" + value + " AS " + domain + ")";
   }

@@ -18,7 +18,7 @@ import java.util.Set;
  * Compares the items of arrays by their keys. Equal elements have the same key, and the UTF-8 bytes
  * of keys sort as the elements do. The key of NULL is null.
  */
-record ArrayOrder(ArrayType type) {
+public record ArrayOrder(ArrayType type) {
   String key(String item) throws InvalidValueException {
     if (item == null) {
       return null;
@@ -34,7 +34,7 @@ record ArrayOrder(ArrayType type) {
         + HexFormat.of().toHexDigits(number.longValue() ^ Long.MIN_VALUE);
   }
 
-  List<String> keys(Object array) throws InvalidValueException {
+  public List<String> keys(Object array) throws InvalidValueException {
     List<String> keys = new ArrayList<>();
     for (String item : ArrayText.parse(array)) {
       keys.add(key(item));

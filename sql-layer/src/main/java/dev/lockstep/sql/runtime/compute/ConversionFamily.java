@@ -1,15 +1,32 @@
 package dev.lockstep.sql.runtime.compute;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.FloatForms;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
 import java.util.List;
 
-/** The function behind {@code Coercion.call}. */
+/** The functions behind {@code Coercion.call} and {@link FloatForms}. */
 public final class ConversionFamily {
   public static final FunctionFamily FUNCTIONS =
-      new FunctionFamily().since(4).scalar("lockstep_convert", 4, ConversionFamily::convert);
+      new FunctionFamily()
+          .since(4)
+          .scalar("lockstep_convert", 4, ConversionFamily::convert)
+          .since(FirstFormat.FLOAT_FORMS)
+          .strict(
+              "lockstep_real_literal",
+              1,
+              a -> a[0] instanceof Double real ? FloatForms.unwidened(real) : a[0])
+          .strict(
+              "lockstep_real_low",
+              1,
+              a -> a[0] instanceof Double real ? FloatForms.low(real) : a[0])
+          .strict(
+              "lockstep_real_high",
+              1,
+              a -> a[0] instanceof Double real ? FloatForms.high(real) : a[0]);
 
   private ConversionFamily() {}
 

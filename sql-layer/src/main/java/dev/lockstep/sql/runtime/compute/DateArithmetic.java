@@ -24,14 +24,21 @@ import java.util.regex.Pattern;
  */
 final class DateArithmetic {
   private static final int DATE_LENGTH = "2026-01-31".length();
-  private static final Pattern OPERATION = Pattern.compile("[mnupx][-+*][mnupx]");
+  private static final String LETTERS = "mnupx";
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d");
+  private static final ParseCache<String, CalendarInterval> INTERVALS =
+      new ParseCache<>(CalendarInterval::parse);
+  private static final List<Class<?>> RANKS =
+      List.of(LocalDate.class, LocalTime.class, CalendarInterval.class, BigDecimal.class);
 
   private DateArithmetic() {}
 
   static Object apply(String operation, Object leftValue, Object rightValue)
       throws InvalidValueException {
-    if (!OPERATION.matcher(operation).matches()) {
+    if (operation.length() != 3
+        || LETTERS.indexOf(operation.charAt(0)) < 0
+        || "-+*".indexOf(operation.charAt(1)) < 0
+        || LETTERS.indexOf(operation.charAt(2)) < 0) {
       throw StandardFunctions.invalidArgument("the operation of lockstep_datetime() is malformed");
     }
     Object left = read(operation.charAt(0), leftValue);
@@ -62,7 +69,7 @@ final class DateArithmetic {
     String text = StandardFunctions.text(value);
     return letter == 'm' || (letter == 'x' && DATE.matcher(text).lookingAt())
         ? moment(text)
-        : CalendarInterval.parse(text);
+        : INTERVALS.get(text);
   }
 
   /** Parses a string to a LocalDate, LocalTime or LocalDateTime, depending on its format. */
@@ -76,8 +83,7 @@ final class DateArithmetic {
 
   /** Returns a sort key that puts the operands of a commutative operator in a canonical order. */
   private static int rank(Object operand) {
-    return List.of(LocalDate.class, LocalTime.class, CalendarInterval.class, BigDecimal.class)
-        .indexOf(operand.getClass());
+    return RANKS.indexOf(operand.getClass());
   }
 
   private static Object plus(Object left, Object right) throws InvalidValueException {

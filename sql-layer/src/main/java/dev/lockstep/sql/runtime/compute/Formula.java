@@ -28,28 +28,22 @@ final class Formula {
   /** A rounded result of up to this many digits must not depend on a quotient's lost digits. */
   private static final int CERTAIN_DIGITS_MAX = 10;
 
+  private static final ParseCache<String, List<String>> STEPS =
+      new ParseCache<>(formula -> List.of(formula.split(" ", -1)));
+
   private Formula() {}
 
   /** Evaluates the formula in {@code arguments[0]} with the remaining arguments as its operands. */
   static Object evaluate(Object[] arguments) throws InvalidValueException {
-    if (arguments.length == 0
-        || !(arguments[0] instanceof String formula)
-        || formula.length() > CHARACTERS_MAX) {
-      throw malformed();
-    }
-    String[] steps = formula.split(" ", -1);
-    String last = steps[steps.length - 1];
+    List<String> steps = stepsOf(arguments);
+    String last = steps.get(steps.size() - 1);
     boolean unrounded = last.equals("digits") || last.equals("comparand");
-    List<String> operations = List.of(steps).subList(0, steps.length - (unrounded ? 1 : 0));
-    TypedNumber number = compute(operations, arguments);
+    List<String> operations = steps.subList(0, steps.size() - (unrounded ? 1 : 0));
+    TypedNumber number = compute(operations, arguments, false);
     if (number == null) {
       return null;
     }
-    if (formula.contains("q")
-        && !number.approximate()
-        && number.value().precision() <= CERTAIN_DIGITS_MAX) {
-      requireCertainRounding(operations, arguments, number);
-    }
+    requireCertainRounding(operations, arguments, number, false);
     if (!unrounded || number.kind() == TypedNumber.Kind.FLOAT) {
       return number.result();
     }
@@ -63,18 +57,27 @@ final class Formula {
    * return 1 / 7.0 with 15 digits as x. The lost digits decide whether {@code floor(x * 7)} is 0 or
    * 1.
    */
-  private static void requireCertainRounding(
-      List<String> steps, Object[] arguments, TypedNumber result) throws InvalidValueException {
+  static void requireCertainRounding(
+      List<String> steps, Object[] arguments, TypedNumber result, boolean takesScales)
+      throws InvalidValueException {
+    if (!steps.contains("q")
+        || result.approximate()
+        || result.value().precision() > CERTAIN_DIGITS_MAX) {
+      return;
+    }
     List<String> letters =
         steps.stream()
-            .filter(step -> step.length() == 1 && Character.isLetter(step.charAt(0)))
+            .filter(
+                step ->
+                    (step.length() == 1 && Character.isLetter(step.charAt(0)))
+                        || step.startsWith("d:"))
             .toList();
     for (int i = 1; i < arguments.length; i++) {
       if (letters.get(i - 1).equals("q") && arguments[i] instanceof Double real) {
         for (BigDecimal bound : TypedNumber.ofUnscaled(real).boundsBeforeRounding()) {
           Object[] varied = arguments.clone();
           varied[i] = bound;
-          if (compute(steps, varied).value().compareTo(result.value()) != 0) {
+          if (compute(steps, varied, takesScales).value().compareTo(result.value()) != 0) {
             throw new InvalidValueException(
                 InvalidValueException.OUT_OF_RANGE,
                 "the result depends on more than 15 digits of a quotient; divide last, or round the"
@@ -85,11 +88,28 @@ final class Formula {
     }
   }
 
-  private static TypedNumber compute(List<String> steps, Object[] arguments)
+  /** Returns the words of the formula in the first argument. */
+  static List<String> stepsOf(Object[] arguments) throws InvalidValueException {
+    if (arguments.length == 0
+        || !(arguments[0] instanceof String formula)
+        || formula.length() > CHARACTERS_MAX) {
+      throw malformed();
+    }
+    return STEPS.get(formula);
+  }
+
+  /**
+   * Returns null if an argument is NULL.
+   *
+   * @param takesScales whether a step may give its result a scale, as in {@code d:2}
+   */
+  static TypedNumber compute(List<String> steps, Object[] arguments, boolean takesScales)
       throws InvalidValueException {
     List<TypedNumber> stack = new ArrayList<>();
     int next = 1;
-    for (String step : steps) {
+    for (String written : steps) {
+      int colon = takesScales ? written.indexOf(':') : -1;
+      String step = colon < 0 ? written : written.substring(0, colon);
       stack.add(
           switch (step) {
             case "i", "d", "q", "f", "x" -> argument(step, arguments, next++);
@@ -98,14 +118,29 @@ final class Formula {
               TypedNumber right = pop(stack);
               yield binary(step, pop(stack), right);
             }
-            case "0", "1", "2", "3", "4", "5", "6" -> TypedNumber.integer(step.charAt(0) - '0');
-            default -> step.contains(".") ? TypedNumber.ofDecimal(step) : TypedNumber.ofAny(step);
+            default -> step.contains(".") ? TypedNumber.ofDecimal(step) : constant(step);
           });
+      if (colon >= 0) {
+        stack.add(withScale(pop(stack), written.substring(colon + 1)));
+      }
     }
     if (stack.size() != 1 || next != arguments.length) {
       throw malformed();
     }
     return stack.get(0);
+  }
+
+  private static TypedNumber constant(String text) throws InvalidValueException {
+    boolean isDigit = text.length() == 1 && text.charAt(0) >= '0' && text.charAt(0) <= '9';
+    return isDigit ? TypedNumber.integer(text.charAt(0) - '0') : TypedNumber.ofAny(text);
+  }
+
+  private static TypedNumber withScale(TypedNumber number, String scale)
+      throws InvalidValueException {
+    TypedNumber scaled = binary("round", number, constant(scale));
+    return scaled == null
+        ? null
+        : new TypedNumber(scaled.kind(), scaled.value(), number.approximate());
   }
 
   private static TypedNumber argument(String letter, Object[] arguments, int index)
@@ -158,7 +193,7 @@ final class Formula {
     return stack.remove(stack.size() - 1);
   }
 
-  private static InvalidValueException malformed() {
+  static InvalidValueException malformed() {
     return StandardFunctions.invalidArgument("the formula of lockstep_number() is malformed");
   }
 }

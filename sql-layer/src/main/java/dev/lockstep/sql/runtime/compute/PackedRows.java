@@ -27,6 +27,11 @@ public final class PackedRows {
     text.append('"');
   }
 
+  /** Returns the number of characters so far. */
+  public int length() {
+    return text.length();
+  }
+
   public String text() {
     return text + "]";
   }

@@ -234,6 +234,14 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return stored;
   }
 
+  /** Returns this number as a decimal, with 15 digits if it is approximate and may be rounded. */
+  BigDecimal decimal(boolean mayRound) throws InvalidValueException {
+    if (kind == Kind.FLOAT) {
+      return Decimals.of(toDouble(value));
+    }
+    return mayRound && approximate ? value.round(RESULT_DIGITS) : value;
+  }
+
   private static boolean fitsLong(BigDecimal whole) {
     return whole.precision() < 19 || whole.toBigInteger().bitLength() < Long.SIZE;
   }

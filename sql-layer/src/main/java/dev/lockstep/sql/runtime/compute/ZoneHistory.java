@@ -1,6 +1,7 @@
 package dev.lockstep.sql.runtime.compute;
 
 import dev.lockstep.sql.runtime.value.InvalidValueException;
+import dev.lockstep.sql.runtime.value.SessionZone;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * initial offset. {@code instant,offset} is a transition. {@code month,day,weekday,time,offset} is
  * a transition in each later year: on the first such weekday from that day on, at that time in UTC.
  */
-final class ZoneHistory {
+public final class ZoneHistory {
   private static final int CHARACTERS_MAX = 20_000;
   private static final ParseCache<String, ZoneHistory> CACHE = new ParseCache<>(ZoneHistory::new);
 
@@ -66,6 +67,14 @@ final class ZoneHistory {
         throw malformed();
       }
     }
+  }
+
+  /** Returns a text's zone in the form of a session's. */
+  public static SessionZone asSessionZone(String text) throws InvalidValueException {
+    ZoneHistory zone = of(text);
+    return new SessionZone(
+        second ->
+            (int) zone.offsetAt(LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC), false));
   }
 
   LocalDateTime toLocal(LocalDateTime utc) {

@@ -170,7 +170,7 @@ public final class GreatestRowid {
         }
         for (String event : List.of("INSERT", "UPDATE")) {
           statement.execute(
-              ("CREATE TEMP TRIGGER %s%d AFTER %s ON main.%s WHEN new.%s = %d"
+              ("CREATE TEMP TRIGGER %s%s AFTER %s ON main.%s WHEN new.%s = %s"
                       + " BEGIN SELECT RAISE(ABORT, '%s'); END")
                   .formatted(
                       WATCH,

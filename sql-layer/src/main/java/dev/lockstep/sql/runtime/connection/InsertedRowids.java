@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import java.sql.PreparedStatement;
@@ -87,7 +88,8 @@ public final class InsertedRowids {
   }
 
   private Known explain(String sql) throws SQLException {
-    try (PreparedStatement statement = writer.connection().prepareStatement(Program.EXPLAIN + sql);
+    try (PreparedStatement statement =
+            writer.connection().prepareStatement(Instruction.explaining(sql));
         ResultSet rows = statement.executeQuery()) {
       Known found = Known.OTHER;
       // Stop at the bytecode of triggers, whose addresses restart at 0. Triggers do not matter,

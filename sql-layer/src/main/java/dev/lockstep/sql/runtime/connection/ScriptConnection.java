@@ -33,10 +33,13 @@ public interface ScriptConnection {
   /**
    * Sets the clock and random seed for the next statement; see {@link SqliteWriter#beginStatement}.
    */
-  void beginStatement(long clockMillis, long seed, int statementNumber);
+  void beginStatement(long clock, long seed, int statementNumber);
 
   /** Gives the statement that has just begun the random numbers of one part of a program. */
   void beginPart(long part);
+
+  /** Tells functions the SQL that runs next, or "" once it has ended. Only writes need it. */
+  default void setSql(String sql) {}
 
   /** Whether the running work is interrupted. A program asks between its statements. */
   boolean mustStop();

@@ -9,6 +9,7 @@ import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.system.SystemContent;
 import dev.lockstep.sql.runtime.system.SystemSchema;
 import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -84,7 +85,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   private int valueBytesMax = QueryMemory.VALUE_BYTES_MAX;
   private boolean showsSystem;
-  private long clockMillis = SYSTEM_CLOCK;
+  private long clock = SYSTEM_CLOCK;
 
   private SqliteReader(SQLiteConnection connection, CacheBudget caches) {
     this.connection = connection;
@@ -242,18 +243,18 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /** Sets the time that statements see from now on, unless {@link #fixClock} gives another. */
-  public void useClock(long millis) {
-    clockMillis = millis;
+  public void useClock(long value) {
+    clock = value;
   }
 
   /** Returns the time that a statement would see. */
-  public long clockMillis() {
-    return clockMillis == SYSTEM_CLOCK ? System.currentTimeMillis() : clockMillis;
+  public long clock() {
+    return clock == SYSTEM_CLOCK ? ClockValue.now() : clock;
   }
 
   /** Gives the next statement on the {@link #connection} the current time and a new random seed. */
   public void beginStatement() {
-    context.begin(OWN_KEY, clockMillis(), OWN_SEEDS.getAndIncrement(), 0);
+    context.begin(OWN_KEY, clock(), OWN_SEEDS.getAndIncrement(), 0);
   }
 
   /**
@@ -364,8 +365,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    *
    * @param statementNumber distinguishes statements that share a clock and seed
    */
-  public void fixClock(long clockMillis, long seed, int statementNumber) {
-    context.begin(clockMillis, seed, statementNumber);
+  public void fixClock(long clock, long seed, int statementNumber) {
+    context.begin(clock, seed, statementNumber);
   }
 
   @Override
@@ -382,8 +383,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   /** Overrides the clock and random seed of the most recently prepared statement. */
   @Override
-  public void beginStatement(long clockMillis, long seed, int statementNumber) {
-    context.begin(clockMillis, seed, statementNumber);
+  public void beginStatement(long clock, long seed, int statementNumber) {
+    context.begin(clock, seed, statementNumber);
   }
 
   /**

@@ -8,13 +8,16 @@ import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
 import dev.lockstep.sql.runtime.function.ForeignKeysFunction;
 import dev.lockstep.sql.runtime.function.FunctionFamilies;
+import dev.lockstep.sql.runtime.function.HeldValues;
 import dev.lockstep.sql.runtime.function.NamedLocks;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.function.ReplacedFunctions;
 import dev.lockstep.sql.runtime.function.ReservedNumbers;
+import dev.lockstep.sql.runtime.function.RolesFunction;
 import dev.lockstep.sql.runtime.function.SerialKeyFunction;
 import dev.lockstep.sql.runtime.function.SettingFunction;
+import dev.lockstep.sql.runtime.function.SkipsFunction;
 import dev.lockstep.sql.runtime.function.StatementContext;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
 import dev.lockstep.sql.runtime.function.ValueFunctions;
@@ -313,19 +316,23 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
   /**
    * Sets the clock and random seed for the next statement.
    *
-   * @param clockMillis the value of 'now' in epoch milliseconds, clamped to SQLite's years 0 to
-   *     9999
+   * @param clock the {@code ClockValue} of 'now', clamped to SQLite's years 0 to 9999
    * @param seed the command's seed
    * @param statementNumber the statement's 0-based index in the command
    */
   @Override
-  public void beginStatement(long clockMillis, long seed, int statementNumber) {
-    context.begin(clockMillis, seed, statementNumber);
+  public void beginStatement(long clock, long seed, int statementNumber) {
+    context.begin(clock, seed, statementNumber);
   }
 
   @Override
   public void setSettings(Map<String, String> settings) {
     context.setSettings(settings);
+  }
+
+  @Override
+  public void setSql(String sql) {
+    context.setSql(sql);
   }
 
   @Override
@@ -434,17 +441,24 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     if (isDue.test(FirstFormat.CURRVAL)) {
       CurrentValueFunctions.register(connection, context);
     }
-    if (isDue.test(FirstFormat.SESSION_ZONES)) {
-      ZoneFunctions.register(connection, context);
-    }
+    ZoneFunctions.register(connection, context, isDue);
     if (isDue.test(FirstFormat.FOREIGN_KEYS_FUNCTION)) {
       ForeignKeysFunction.register(connection, this::enforcesForeignKeys);
     }
     if (isDue.test(FirstFormat.SESSION_SETTINGS)) {
       SettingFunction.register(connection, context);
     }
+    if (isDue.test(FirstFormat.ROLES)) {
+      RolesFunction.register(connection, context);
+    }
     if (isDue.test(FirstFormat.SERIAL_KEYS)) {
       SerialKeyFunction.register(connection, context);
+    }
+    if (isDue.test(FirstFormat.HELD_VALUES)) {
+      HeldValues.register(connection, context);
+    }
+    if (isDue.test(FirstFormat.RANGES)) {
+      SkipsFunction.register(connection, context);
     }
     functionsFormat = format;
   }

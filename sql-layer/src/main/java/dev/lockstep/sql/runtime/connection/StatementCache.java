@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.connection;
 
+import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -123,7 +124,7 @@ final class StatementCache implements AutoCloseable {
       expectDefinition();
       analyzed |= word.equals("ANALYZE");
     }
-    PreparedStatement statement = connection.prepareStatement(sql);
+    PreparedStatement statement = Candidates.prepare(connection, sql);
     if (!KEPT.contains(word)) {
       passing = statement;
       return statement;

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.error;
 
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.Words;
@@ -43,11 +44,10 @@ public record ErrorLocation(int start, int end, List<String> meant) {
       return new ErrorLocation(start + shift, end + shift, meant);
     }
     Words offending = Words.of(translated.substring(start, end));
+    String name = offending.size() == 1 ? QualifiedName.localPart(offending.unquoted(0)) : null;
     List<SqlToken> found =
         SqlTokens.withCasts(written).stream()
-            .filter(
-                token ->
-                    offending.size() == 1 && token.unquoted(written).equals(offending.unquoted(0)))
+            .filter(token -> token.unquoted(written).equals(name))
             .toList();
     return found.size() == 1
         ? new ErrorLocation(found.get(0).start(), found.get(0).end(), meant)

@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.feed;
 
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -64,8 +65,14 @@ public record Feed(String name, List<String> tables, List<String> excluded, Dura
    */
   public boolean covers(String table) {
     return coversAllTables()
-        ? !table.contains(SqlNames.SCRATCH) && !lists(excluded, table)
+        ? isInItsSchema(table) && !table.contains(SqlNames.SCRATCH) && !lists(excluded, table)
         : lists(tables, table);
+  }
+
+  /** A feed of all tables must not show those of another schema to its readers. */
+  private boolean isInItsSchema(String table) {
+    return SqlNames.same(
+        QualifiedName.ofStored(name).schema(), QualifiedName.ofStored(table).schema());
   }
 
   private static boolean lists(List<String> names, String table) {

@@ -58,6 +58,11 @@ public final class FeedCapture {
    */
   public void forgetSchema() {
     feeds = null;
+    forgetTriggers();
+  }
+
+  /** Discards what is known about the triggers that statements fire, TEMP triggers included. */
+  public void forgetTriggers() {
     replaceRules.clear();
   }
 

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.runtime.feed;
 
-import dev.lockstep.sql.facts.bytecode.Program;
+import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -139,7 +139,7 @@ final class ReplaceRule {
    * null if the statement does not compile.
    */
   private TriggerCalls explain(String sql) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(Program.EXPLAIN + sql);
+    try (PreparedStatement statement = connection.prepareStatement(Instruction.explaining(sql));
         ResultSet row = statement.executeQuery()) {
       int count = 0;
       List<String> names = new ArrayList<>();

@@ -5,6 +5,7 @@ import static dev.lockstep.sql.runtime.compute.FunctionFamily.integer;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.invalid;
 import static dev.lockstep.sql.runtime.compute.FunctionFamily.text;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.regex.CharacterClass;
@@ -52,7 +53,14 @@ public final class TextFamily {
           .strict(
               "lockstep_hashtextextended",
               2,
-              a -> TextHash.of(text(a[0]), Decimals.of(a[1]).longValue()));
+              a -> TextHash.of(text(a[0]), Decimals.of(a[1]).longValue()))
+          .since(FirstFormat.LONG_DECIMALS)
+          .strict(
+              "lockstep_decimal_to_char",
+              2,
+              a -> NumberTemplate.of(text(a[1])).format(Decimals.of(a[0])))
+          .since(FirstFormat.BYTE_SIZES)
+          .strict("lockstep_pg_size_pretty", 1, a -> ByteSizes.pretty(Decimals.of(a[0])));
 
   /** Bounds the product of a text's length and the length of what is searched in it. */
   private static final long COMPARISONS_MAX = 1L << 32;

@@ -127,6 +127,15 @@ public enum DateFunction {
     return isText(value, "now") || isSubsecond(value);
   }
 
+  /**
+   * Whether a call is {@code datetime('now', 'subsec', 'subsecond')}, or the same of {@code time}.
+   * SQLite ignores the repeated modifier. The standard mode writes it to ask for microseconds.
+   */
+  boolean asksForMicros(Object[] arguments) {
+    return (this == DATETIME || this == TIME)
+        && Arrays.equals(arguments, new Object[] {"now", "subsec", "subsecond"});
+  }
+
   private static Object timeValue(Object value, String isoNow) {
     return isPresent(value) ? isoNow : value;
   }

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import org.sqlite.Function;
 
 /**
- * The SQL functions that the triggers of feeds call. Users cannot call them, because their names
- * are reserved. Their results are stored, so they may change only with the log format.
+ * The SQL functions that the triggers of feeds and of indexes call. Users cannot call them, because
+ * their names are reserved. Their results are stored, so they may change only with the log format.
  */
 public final class FeedFunctions {
 
@@ -26,6 +26,9 @@ public final class FeedFunctions {
   /** The name of the SQL function that fails a statement whose change cannot be recorded. */
   public static final String REFUSE = "sqlite_lockstep_refuse";
 
+  /** The name of the SQL function that keeps a number of changes out of {@code total_changes()}. */
+  public static final String DISCOUNT = "sqlite_lockstep_discount";
+
   private FeedFunctions() {}
 
   public static void register(Connection connection, StatementContext context) throws SQLException {
@@ -33,7 +36,7 @@ public final class FeedFunctions {
         new JavaFunction() {
           @Override
           void call() throws SQLException {
-            context.countCapturedChange();
+            context.countCapturedChanges(1);
             result(context.transactionId());
           }
         };
@@ -61,6 +64,15 @@ public final class FeedFunctions {
             }
           }
         };
+    JavaFunction discount =
+        new JavaFunction() {
+          @Override
+          void call() throws SQLException {
+            context.countCapturedChanges(value_long(0));
+            result();
+          }
+        };
+    Function.create(connection, DISCOUNT, discount, 1, 0);
     Function.create(connection, REFUSE, refuse, 1, 0);
     Function.create(connection, TRANSACTION, transaction, 0, 0);
     Function.create(connection, TIME, time, 0, 0);

@@ -4,16 +4,21 @@ import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.compute.ArrayFamily;
 import dev.lockstep.sql.runtime.compute.BytesFamily;
 import dev.lockstep.sql.runtime.compute.CitextFamily;
+import dev.lockstep.sql.runtime.compute.CollationFamily;
 import dev.lockstep.sql.runtime.compute.ConversionFamily;
 import dev.lockstep.sql.runtime.compute.DateFamily;
+import dev.lockstep.sql.runtime.compute.DecimalFamily;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.compute.InetFamily;
 import dev.lockstep.sql.runtime.compute.IntervalFamily;
 import dev.lockstep.sql.runtime.compute.JsonFamily;
 import dev.lockstep.sql.runtime.compute.PackedRows;
 import dev.lockstep.sql.runtime.compute.RaisedError;
+import dev.lockstep.sql.runtime.compute.RangeFamily;
 import dev.lockstep.sql.runtime.compute.StandardFunctions;
+import dev.lockstep.sql.runtime.compute.UuidFamily;
 import dev.lockstep.sql.runtime.format.TextFamily;
+import dev.lockstep.sql.runtime.inverted.TermFamily;
 import dev.lockstep.sql.runtime.regex.RegexFamily;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,16 +37,22 @@ public final class FunctionFamilies {
           ArrayFamily.FUNCTIONS,
           BytesFamily.FUNCTIONS,
           CitextFamily.FUNCTIONS,
+          CollationFamily.FUNCTIONS,
           ConversionFamily.FUNCTIONS,
           DateFamily.FUNCTIONS,
+          DecimalFamily.FUNCTIONS,
           InetFamily.FUNCTIONS,
           IntervalFamily.FUNCTIONS,
           JsonFamily.FUNCTIONS,
           PackedRows.FUNCTIONS,
           RaisedError.FUNCTIONS,
+          RangeFamily.FUNCTIONS,
           RegexFamily.FUNCTIONS,
           StandardFunctions.PLACEHOLDERS,
-          TextFamily.FUNCTIONS);
+          TermFamily.FUNCTIONS,
+          TextFamily.FUNCTIONS,
+          UuidFamily.FUNCTIONS,
+          ZoneFunctions.FIXED);
 
   /** The first format of each function, by its name. */
   private static final Map<String, Integer> FORMATS = formats();
@@ -59,9 +70,13 @@ public final class FunctionFamilies {
     formats.put(CurrentValueFunctions.SET, FirstFormat.CURRVAL);
     formats.put(SerialKeyFunction.NAME, FirstFormat.SERIAL_KEYS);
     formats.put(SerialKeyFunction.OF_STATEMENT, FirstFormat.SERIAL_KEYS);
+    formats.put(HeldValues.HOLD, FirstFormat.HELD_VALUES);
+    formats.put(HeldValues.HELD, FirstFormat.HELD_VALUES);
+    formats.put(RolesFunction.NAME, FirstFormat.ROLES);
     formats.put(SettingFunction.NAME, FirstFormat.SESSION_SETTINGS);
+    formats.put(SkipsFunction.NAME, FirstFormat.RANGES);
     formats.put(ForeignKeysFunction.NAME, FirstFormat.FOREIGN_KEYS_FUNCTION);
-    ZoneFunctions.NAMES.forEach(name -> formats.put(name, FirstFormat.SESSION_ZONES));
+    formats.putAll(ZoneFunctions.FORMATS);
     for (FunctionFamily family : ALL) {
       family.scalars().forEach(each -> add(formats, each.name(), each.format()));
       family.aggregates().forEach(each -> add(formats, each.name(), each.format()));

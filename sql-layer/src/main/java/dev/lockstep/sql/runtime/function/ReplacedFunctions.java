@@ -73,8 +73,11 @@ public final class ReplacedFunctions implements AutoCloseable {
         FunctionFamilies.register(connection, format -> true);
         CurrentValueFunctions.register(connection, context);
         SerialKeyFunction.register(connection, context);
+        RolesFunction.register(connection, context);
         SettingFunction.register(connection, context);
-        ZoneFunctions.register(connection, context);
+        HeldValues.register(connection, context);
+        SkipsFunction.register(connection, context);
+        ZoneFunctions.register(connection, context, format -> true);
         ForeignKeysFunction.register(connection, () -> true);
       }
       return functions;
@@ -308,7 +311,7 @@ public final class ReplacedFunctions implements AutoCloseable {
       if (value == null) {
         result();
       } else if (value instanceof String text) {
-        result(text);
+        result(function.asksForMicros(arguments) ? text + context.microDigits() : text);
       } else if (value instanceof Double real) {
         result(real);
       } else {

@@ -1,10 +1,12 @@
 package dev.lockstep.sql.runtime.function;
 
+import dev.lockstep.sql.runtime.value.ClockValue;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -36,8 +38,10 @@ public final class StatementContext {
 
   private final CommandRandom random = new CommandRandom();
   private final Set<DateFunction> clockReaders = EnumSet.noneOf(DateFunction.class);
+  private final HeldValues held = new HeldValues();
   private RandomKey randomKey;
   private long clockMillis;
+  private int clockMicros;
   private long seed;
   private int transactionIdBits = Long.SIZE;
   private long capturedChanges;
@@ -56,6 +60,8 @@ public final class StatementContext {
   private int statementNumber;
   private LongToIntFunction zone;
   private Map<String, String> settings = Map.of();
+  private String sql = "";
+  private final Map<String, Boolean> skippedConstraints = new HashMap<>();
   private int valueBytesMax = VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
@@ -67,15 +73,17 @@ public final class StatementContext {
     randomKey = key;
   }
 
-  public void begin(long clockMillis, long seed, int statementNumber) {
-    begin(randomKey, clockMillis, seed, statementNumber);
+  public void begin(long clock, long seed, int statementNumber) {
+    begin(randomKey, clock, seed, statementNumber);
   }
 
   /**
    * Sets the clock and random seed for the next statement, using the given random key instead of
    * the database's key.
    */
-  public void begin(RandomKey key, long clockMillis, long seed, int statementNumber) {
+  public void begin(RandomKey key, long clock, long seed, int statementNumber) {
+    long clockMillis = ClockValue.millis(clock);
+    clockMicros = ClockValue.micros(clock);
     long clamped = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     if (clamped != this.clockMillis) {
       this.clockMillis = clamped;
@@ -84,11 +92,13 @@ public final class StatementContext {
     this.seed = seed;
     this.statementNumber = statementNumber;
     keyOfStatement = null;
+    held.clear();
     random.start(key, clockMillis, seed, statementNumber);
   }
 
   /** The parts of a program share a statement number, so each gets a seed of its own. */
   public void beginPart(long part) {
+    held.clear();
     random.start(randomKey, clockMillis, seed ^ (part * 0xD1B54A32D192ED03L), statementNumber);
   }
 
@@ -137,6 +147,17 @@ public final class StatementContext {
 
   Map<String, String> settings() {
     return settings;
+  }
+
+  /** Sets the SQL that the next statement runs, in which {@link SkipsFunction} finds its marks. */
+  public void setSql(String newSql) {
+    sql = newSql;
+    skippedConstraints.clear();
+  }
+
+  boolean skips(String constraint) {
+    return skippedConstraints.computeIfAbsent(
+        constraint, name -> SkipsFunction.isMarked(sql, name));
   }
 
   public void setSession(long lastInsertRowid, long changes, long totalChanges) {
@@ -207,6 +228,11 @@ public final class StatementContext {
     return isoNow;
   }
 
+  /** Returns the three digits that follow {@link #isoNow}, or none if they are zeros. */
+  String microDigits() {
+    return clockMicros == 0 ? "" : Integer.toString(1_000 + clockMicros).substring(1);
+  }
+
   void noteClockReader(DateFunction function) {
     clockReaders.add(function);
   }
@@ -274,8 +300,8 @@ public final class StatementContext {
     return captureError;
   }
 
-  void countCapturedChange() {
-    capturedChanges++;
+  void countCapturedChanges(long count) {
+    capturedChanges += count;
   }
 
   /**
@@ -284,6 +310,10 @@ public final class StatementContext {
    */
   public long capturedChanges() {
     return capturedChanges;
+  }
+
+  HeldValues held() {
+    return held;
   }
 
   CommandRandom random() {

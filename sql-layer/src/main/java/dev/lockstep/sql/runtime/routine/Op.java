@@ -38,7 +38,7 @@ public sealed interface Op {
    *
    * @param arguments the register for each parameter, beginning with {@code ?1}. A cursor is passed
    *     as the {@code PackedRows} of all its rows
-   * @param reactions its AFTER triggers, which fire when it has ended and count as part of it
+   * @param reactions its triggers, which count as part of it
    */
   record Sql(Effect effect, String text, List<Integer> arguments, List<Reaction> reactions) {
     public Sql {
@@ -57,16 +57,40 @@ public sealed interface Op {
   }
 
   /**
-   * What a write fires for each row that it changes in one table by one operation. A write fails if
-   * it changes a row that has AFTER triggers but no reaction.
+   * What a write fires when it changes one table by one operation. A write fails if it changes a
+   * row that has AFTER triggers but no reaction.
    *
    * @param table in lower case
-   * @param operation INSERT, UPDATE or DELETE
+   * @param operation INSERT, UPDATE, DELETE or TRUNCATE
    * @param level the table's depth in the write's cascade; rows fire by depth, and then in order
-   * @param routines are called with the columns of the old row, and then those of the new one
+   * @param routines are called for a row with its old columns, and then its new ones
    */
   record Reaction(
-      String table, String operation, int level, List<Integer> routines, CascadeUse cascadeUse) {}
+      String table,
+      String operation,
+      int level,
+      List<Integer> routines,
+      CascadeUse cascadeUse,
+      Moment moment) {
+    public Reaction(
+        String table, String operation, int level, List<Integer> routines, CascadeUse cascadeUse) {
+      this(table, operation, level, routines, cascadeUse, Moment.AFTER_ROW);
+    }
+  }
+
+  /**
+   * When the routines of a {@link Reaction} run. Those of a statement exist from format 6 on. They
+   * run once, and above level 0 only if a foreign key has acted on their table, even on no row.
+   */
+  enum Moment {
+    /** At level 0 before the write. Otherwise after it, ahead of the rows of the level before. */
+    BEFORE_STATEMENT,
+    AFTER_ROW,
+    /** After the rows of its level. */
+    AFTER_STATEMENT,
+    /** Like the last, with the old rows and the new rows as two {@code PackedRows}. */
+    AFTER_STATEMENT_WITH_ROWS
+  }
 
   /**
    * Which tables further down the cascade the routines of a {@link Reaction} use. They would see
@@ -184,4 +208,33 @@ public sealed interface Op {
 
   /** Raises a caught error again. */
   record Reraise(int line, int error) implements Op {}
+
+  /** An instruction on the transaction's deferred trigger events. Exists from format 6 on. */
+  sealed interface OnDeferred extends Op {}
+
+  /**
+   * If a trigger is deferred now, queues an event with some values, and ends the routine.
+   *
+   * @param form tells the events of a trigger apart by their operation and the types of their
+   *     values
+   * @param byDefault whether the trigger is deferred without a {@link SetDeferred}
+   */
+  record Defer(int line, String trigger, String form, boolean byDefault, List<Integer> values)
+      implements OnDeferred {}
+
+  /** Defers a trigger for the rest of the transaction, or not. The empty name stands for all. */
+  record SetDeferred(int line, String trigger, boolean isDeferred) implements OnDeferred {}
+
+  /**
+   * Takes the queued events that have a receiver in their order, and calls it with their values.
+   *
+   * @param isFinal whether the transaction ends, so that an event without a receiver raises 55006
+   */
+  record FireDeferred(int line, List<Receiver> receivers, boolean isFinal) implements OnDeferred {}
+
+  /** The routine for the events that a {@link Defer} queues. */
+  record Receiver(String trigger, String form, int routine) {}
+
+  /** Counts the open calls of some routines, each as often as it is listed. From format 6 on. */
+  record CountCalls(int line, List<Integer> routines, int into) implements Op {}
 }

@@ -75,6 +75,11 @@ final class ProgramReader {
       case "ENDTRY" -> new Op.EndTry(line);
       case "RERAISE" -> new Op.Reraise(line, register());
 
+      case "COUNTCALLS" ->
+          new Op.CountCalls(line, list(size(), () -> number(0, routineCount - 1)), register());
+      case "DEFER" -> new Op.Defer(line, string(), string(), flag(), registers());
+      case "SETDEFERRED" -> new Op.SetDeferred(line, string(), flag());
+      case "FIREDEFERRED" -> new Op.FireDeferred(line, list(size(), this::receiver), flag());
       default -> throw new IllegalArgumentException("unknown instruction " + name);
     };
   }
@@ -96,13 +101,26 @@ final class ProgramReader {
         reactions);
   }
 
+  private Op.Receiver receiver() {
+    return new Op.Receiver(string(), string(), number(0, routineCount - 1));
+  }
+
+  private boolean flag() {
+    String word = word();
+    require(word.equals("true") || word.equals("false"));
+    return word.equals("true");
+  }
+
   private Op.Reaction reaction() {
+    boolean hasMoment = position < text.length() && text.charAt(position) > '9';
+    Op.Moment moment = hasMoment ? Op.Moment.valueOf(word()) : Op.Moment.AFTER_ROW;
     return new Op.Reaction(
         string(),
         string(),
         number(0, Short.MAX_VALUE),
         list(size(), () -> number(0, routineCount - 1)),
-        Op.CascadeUse.valueOf(word()));
+        Op.CascadeUse.valueOf(word()),
+        moment);
   }
 
   private List<Integer> registers() {

@@ -63,6 +63,14 @@ final class ProgramWriter {
       line("ENDTRY", line);
     } else if (any instanceof Op.Reraise op) {
       line("RERAISE", line, op.error());
+    } else if (any instanceof Op.CountCalls op) {
+      line("COUNTCALLS", line, op.routines(), op.into());
+    } else if (any instanceof Op.Defer op) {
+      line("DEFER", line, op.trigger(), op.form(), op.byDefault(), op.values());
+    } else if (any instanceof Op.SetDeferred op) {
+      line("SETDEFERRED", line, op.trigger(), op.isDeferred());
+    } else if (any instanceof Op.FireDeferred op) {
+      line("FIREDEFERRED", line, op.receivers(), op.isFinal());
 
     } else {
       throw new IllegalArgumentException("no encoding for " + any);
@@ -97,7 +105,12 @@ final class ProgramWriter {
         }
         fields(sql.effect(), sql.text(), sql.arguments());
       } else if (field instanceof Op.Reaction each) {
+        if (each.moment() != Op.Moment.AFTER_ROW) {
+          fields(each.moment());
+        }
         fields(each.table(), each.operation(), each.level(), each.routines(), each.cascadeUse());
+      } else if (field instanceof Op.Receiver each) {
+        fields(each.trigger(), each.form(), each.routine());
       } else if (field instanceof Op.Handler handler) {
         fields(handler.prefix(), handler.target());
       } else if (field instanceof RoutineProgram.Column column) {

@@ -97,9 +97,57 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
         });
   }
 
+  /** Returns a copy without {@link Op.Charge}, whose queries follow the plans and so statistics. */
+  public RoutineProgram withoutProbes() {
+    return new RoutineProgram(
+        parameters, columns, routines.stream().map(RoutineProgram::withoutProbes).toList());
+  }
+
+  private static Routine withoutProbes(Routine routine) {
+    List<Op> kept = new ArrayList<>();
+    int[] positions = new int[routine.code().size() + 1];
+    for (int i = 0; i < routine.code().size(); i++) {
+      if (!(routine.code().get(i) instanceof Op.Charge)) {
+        kept.add(routine.code().get(i));
+      }
+      positions[i + 1] = kept.size();
+    }
+    kept.replaceAll(op -> retargeted(op, positions));
+    return new Routine(routine.name(), routine.registers(), kept);
+  }
+
+  private static Op retargeted(Op any, int[] positions) {
+    if (any instanceof Op.Jump op) {
+      return new Op.Jump(op.line(), positions[op.target()]);
+    } else if (any instanceof Op.JumpUnless op) {
+      return new Op.JumpUnless(op.line(), op.condition(), positions[op.target()]);
+    } else if (any instanceof Op.Next op) {
+      return new Op.Next(op.line(), op.cursor(), op.into(), positions[op.exit()]);
+    } else if (any instanceof Op.Try op) {
+      List<Op.Handler> handlers =
+          op.handlers().stream()
+              .map(each -> new Op.Handler(each.prefix(), positions[each.target()]))
+              .toList();
+      return new Op.Try(op.line(), handlers, op.error(), op.state(), op.message());
+    }
+    return any;
+  }
+
   /** Whether the program stands for a client's write that has triggers. */
   public boolean hasAnswer() {
     return routines.get(0).code().stream().anyMatch(Op.Answer.class::isInstance);
+  }
+
+  /** Whether any routine has an instruction of a kind. */
+  public boolean has(Class<? extends Op> kind) {
+    for (Routine routine : routines) {
+      for (Op op : routine.code()) {
+        if (kind.isInstance(op)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns a copy whose {@link Op.Answer} is another text, which takes all bound values. */

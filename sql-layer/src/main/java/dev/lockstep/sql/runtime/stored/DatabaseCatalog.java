@@ -2,6 +2,7 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.Coercion;
+import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The further databases of a cluster, as an internal table of the first database lists them. The
+ * The additional databases of a cluster, as an internal table of the first database lists them. The
  * first change creates the table. Immutable.
  */
 public final class DatabaseCatalog {
@@ -33,6 +34,9 @@ public final class DatabaseCatalog {
    * as it is.
    */
   private static final String RECOVERED = "recovered ";
+
+  /** Begins the locale of an empty database's collation, which is in the same place. */
+  private static final String LOCALE = "locale ";
 
   private final long version;
   private final Map<String, DatabaseEntry> byId = new LinkedHashMap<>();
@@ -126,7 +130,9 @@ public final class DatabaseCatalog {
             origin.pinned(),
             origin.standardMode(),
             entry.recoveries().isEmpty()
-                ? origin.upload()
+                ? (origin.collation().isIcu()
+                    ? LOCALE + origin.collation().locale()
+                    : origin.upload())
                 : RECOVERED + String.join(" ", entry.recoveries()),
             entry.problem(),
             version + 1)
@@ -171,6 +177,7 @@ public final class DatabaseCatalog {
   private static DatabaseEntry entry(ResultSet row) throws SQLException {
     String upload = row.getString("upload");
     boolean recovered = upload.startsWith(RECOVERED);
+    boolean hasLocale = upload.startsWith(LOCALE);
     return new DatabaseEntry(
         row.getString("id"),
         row.getString("name"),
@@ -183,7 +190,8 @@ public final class DatabaseCatalog {
             row.getString("founder_start"),
             row.getBoolean("pinned"),
             row.getBoolean("standard_mode"),
-            recovered ? "" : upload),
+            recovered || hasLocale ? "" : upload,
+            hasLocale ? new Collation(upload.substring(LOCALE.length())) : Collation.C),
         row.getString("problem"),
         recovered ? List.of(upload.substring(RECOVERED.length()).split(" ")) : List.of());
   }

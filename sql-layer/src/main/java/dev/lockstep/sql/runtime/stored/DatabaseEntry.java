@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.stored;
 
+import dev.lockstep.sql.runtime.value.Collation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,9 +49,21 @@ public record DatabaseEntry(
    *     because it cannot know whether it has lost an earlier copy
    * @param pinned whether the latest statement about the nodes has named them
    * @param upload the token of a file on the founder, or "" for an empty database
+   * @param collation the default with which an empty database begins
    */
   public record Origin(
-      String founder, String founderStart, boolean pinned, boolean standardMode, String upload) {}
+      String founder,
+      String founderStart,
+      boolean pinned,
+      boolean standardMode,
+      String upload,
+      Collation collation) {
+    /** Describes a database whose texts sort by code point, or as its file says. */
+    public Origin(
+        String founder, String founderStart, boolean pinned, boolean standardMode, String upload) {
+      this(founder, founderStart, pinned, standardMode, upload, Collation.C);
+    }
+  }
 
   public boolean admitsClients() {
     return state == State.READY || state == State.MOVING;
@@ -83,7 +96,13 @@ public record DatabaseEntry(
 
   public DatabaseEntry pinned(boolean pinned) {
     Origin changed =
-        new Origin(origin.founder, origin.founderStart, pinned, origin.standardMode, origin.upload);
+        new Origin(
+            origin.founder,
+            origin.founderStart,
+            pinned,
+            origin.standardMode,
+            origin.upload,
+            origin.collation);
     return new DatabaseEntry(id, name, state, nodes, copies, avoided, changed, problem, recoveries);
   }
 

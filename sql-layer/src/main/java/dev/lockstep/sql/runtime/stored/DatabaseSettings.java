@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 public record DatabaseSettings(Map<String, String> values) {
 
   /**
-   * How long a node may be silent before its further databases get another copy: {@code off}, or
+   * How long a node may be silent before its additional databases get another copy: {@code off}, or
    * seconds. It is stored in the first database, but describes the cluster, so no restore changes
    * it.
    */

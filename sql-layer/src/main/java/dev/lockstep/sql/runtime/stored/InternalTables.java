@@ -10,6 +10,12 @@ public final class InternalTables {
   /** The prefix of the tables that hold the changes of feeds. */
   public static final String FEED_PREFIX = PREFIX + "feed_";
 
+  /** The prefix of the tables that hold the rowids of rows that changed during an index's build. */
+  public static final String QUEUE_PREFIX = PREFIX + "queue_";
+
+  /** The prefix of the tables that hold the entries of inverted indexes. */
+  public static final String POSTINGS_PREFIX = PREFIX + "postings_";
+
   /** A connection that may create internal tables, although SQLite reserves their names. */
   public interface Writer {
     Connection connection();
@@ -20,4 +26,11 @@ public final class InternalTables {
   }
 
   private InternalTables() {}
+
+  /** Whether TEMP triggers on the write connection fill the table as part of a client's write. */
+  public static boolean isFilledByTriggers(String table) {
+    return table.startsWith(FEED_PREFIX)
+        || table.startsWith(QUEUE_PREFIX)
+        || table.startsWith(POSTINGS_PREFIX);
+  }
 }

@@ -19,6 +19,9 @@ public final class SequenceUpdate {
   /** The error message for a sequence whose next value would overflow 64 bits. */
   public static final String AT_ITS_END = "the sequence has reached its end";
 
+  /** Begins the names of the triggers that enforce the limits of sequences. */
+  public static final String LIMIT_PREFIX = "lockstep_limit_";
+
   /** An SQL condition that matches the {@code sqlite_schema} rows of sequence tables. */
   public static final String IS_SEQUENCE = "type = 'table' AND sql GLOB '* " + COLUMNS + "'";
 

@@ -16,25 +16,13 @@ import java.util.List;
  *     name
  */
 public record StoredDefinition(String type, String name, String table, String sql) {
-  /** Returns the ordinary tables, excluding virtual tables and their shadow tables. */
-  public static List<StoredDefinition> tables(Connection connection) throws SQLException {
-    return read(
-        connection,
-        "type = 'table' AND name IN (SELECT name FROM temp.pragma_table_list WHERE type ="
-            + " 'table')");
-  }
-
   /**
    * Returns the schema objects of the given types, such as {@code "view"}, in the order of their
    * creation.
    */
   public static List<StoredDefinition> ofTypes(Connection connection, String... types)
       throws SQLException {
-    return read(connection, "type IN ('" + String.join("', '", types) + "')");
-  }
-
-  private static List<StoredDefinition> read(Connection connection, String condition)
-      throws SQLException {
+    String condition = "type IN ('" + String.join("', '", types) + "')";
     List<StoredDefinition> definitions = new ArrayList<>();
     // With this alias, a node answers with the stored form instead of the written text.
     try (Statement statement = connection.createStatement();

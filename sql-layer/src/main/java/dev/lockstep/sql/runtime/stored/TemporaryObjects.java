@@ -66,6 +66,9 @@ public final class TemporaryObjects {
     if (WrittenTexts.hasTable(writer.connection())) {
       WrittenTexts.update(writer, WrittenTexts.PRUNE);
     }
+    if (ObjectTable.exists(writer.connection())) {
+      ObjectTable.update(writer.connection(), ObjectTable.PRUNE);
+    }
   }
 
   private static List<String> texts(Connection connection, String query) throws SQLException {

@@ -2,7 +2,6 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -63,20 +62,6 @@ public final class WrittenTexts {
     try (Statement statement = connection.createStatement();
         ResultSet columns = statement.executeQuery("PRAGMA main.table_info(" + TABLE + ")")) {
       return columns.next();
-    }
-  }
-
-  /** Returns the written text of a stored form, or null if it has none. */
-  public static String find(Connection connection, String stored) throws SQLException {
-    if (!hasTable(connection)) {
-      return null;
-    }
-    try (PreparedStatement lookup =
-        connection.prepareStatement("SELECT written FROM " + TABLE + " WHERE stored = ?")) {
-      lookup.setString(1, stored);
-      try (ResultSet row = lookup.executeQuery()) {
-        return row.next() ? row.getString(1) : null;
-      }
     }
   }
 }

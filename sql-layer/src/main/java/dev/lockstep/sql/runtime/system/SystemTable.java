@@ -49,7 +49,8 @@ public enum SystemTable {
       "name TEXT, tables TEXT, all_tables BOOLEAN, keep_seconds BIGINT, start_position BIGINT,"
           + " end_position BIGINT, changes BIGINT, size_bytes BIGINT, oldest_change TIMESTAMP,"
           + " definition TEXT",
-      10);
+      10),
+  INDEX_BUILDS("name TEXT, percent INTEGER, backlog BIGINT", 3);
 
   /** The name of the schema that holds the system tables. */
   public static final String SCHEMA = "lockstep";

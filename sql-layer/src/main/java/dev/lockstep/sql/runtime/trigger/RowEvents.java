@@ -25,6 +25,13 @@ import java.util.List;
  * rollback restores them. Confined to the writer's thread.
  */
 public final class RowEvents {
+  /** Follows the events in the view of a statement trigger. */
+  public static final String OF_STATEMENT = " STATEMENT";
+
+  /** Follows the events in the view of a trigger that can be deferred. */
+  public static final String DEFERRABLE = " DEFERRABLE";
+
+  private static final String CASCADING = InternalTables.PREFIX + "row_cascading";
   private static final String VALUES = InternalTables.PREFIX + "row_values";
   private static final String CHANGED = InternalTables.PREFIX + "row_changed";
   private static final String DELETING = InternalTables.PREFIX + "row_deleting";
@@ -38,6 +45,9 @@ public final class RowEvents {
     /** Announces a deletion in a table that refers to itself, before its cascade. */
     void deleting(String table);
 
+    /** Tells that a foreign key has acted on a table with statement triggers, perhaps on no row. */
+    void cascading(String table, String operation);
+
     /**
      * Takes a change after its cascade.
      *
@@ -49,14 +59,18 @@ public final class RowEvents {
 
   private final SqliteWriter writer;
   private final List<Object> values = new ArrayList<>();
+  private final DeferredEvents deferred;
   private Listener listener;
 
   /** Prepares a newly opened connection. */
   public RowEvents(SqliteWriter writer) throws SQLException {
     this.writer = writer;
+    this.deferred = new DeferredEvents(writer);
     Connection connection = writer.connection();
     RowEventFunction.register(connection, VALUES, more -> Collections.addAll(values, more));
     RowEventFunction.register(connection, DELETING, call -> deleting((String) call[0]));
+    RowEventFunction.register(
+        connection, CASCADING, call -> cascading((String) call[0], (String) call[1]));
     RowEventFunction.register(
         connection, CHANGED, call -> changed((String) call[0], (String) call[1]));
   }
@@ -65,6 +79,16 @@ public final class RowEvents {
   public void reportTo(Listener next) {
     listener = next;
     values.clear();
+  }
+
+  public DeferredEvents deferred() {
+    return deferred;
+  }
+
+  private void cascading(String table, String operation) {
+    if (listener != null) {
+      listener.cascading(table, operation);
+    }
   }
 
   private void deleting(String table) {
@@ -110,11 +134,32 @@ public final class RowEvents {
               "SELECT c.name FROM temp.pragma_table_list(?1) t, temp.pragma_table_xinfo(?1, 'main')"
                   + " c WHERE t.schema = 'main' AND t.type = 'table' ORDER BY c.cid",
               table);
+      String events = words.unquoted(words.size() - 7);
       for (String operation : List.of("INSERT", "UPDATE", "DELETE")) {
-        if (!columns.isEmpty() && words.unquoted(words.size() - 7).contains(operation)) {
+        if (!columns.isEmpty() && events.contains(operation)) {
           install(table, operation, columns);
         }
       }
+      if (events.contains(OF_STATEMENT)) {
+        watchCascadesInto(table);
+      } else if (events.contains(DEFERRABLE)) {
+        deferred.createTable();
+      }
+    }
+  }
+
+  /** Puts a trigger on the parent for each action of the table's foreign keys. */
+  private void watchCascadesInto(String table) throws SQLException {
+    for (KeyAction action : KeyAction.on(table, writer.connection())) {
+      execute(
+          "CREATE TEMP TRIGGER IF NOT EXISTS %s AFTER %s ON main.%s WHEN %s BEGIN %sEND"
+              .formatted(
+                  SqlNames.quoted(
+                      TRIGGER_PREFIX + "ON " + action.event() + " " + action.key() + " " + table),
+                  action.event(),
+                  SqlNames.quoted(action.parent()),
+                  action.condition(),
+                  call(CASCADING, List.of(Words.string(table), Words.string(action.operation())))));
     }
   }
 

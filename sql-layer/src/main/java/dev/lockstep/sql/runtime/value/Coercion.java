@@ -105,7 +105,7 @@ public final class Coercion {
     int secondScale = Math.max(type.scale(), ColumnType.SECOND_SCALE);
     try {
       return switch (type.kind()) {
-        case INTEGER, DECIMAL -> comparableNumber(value);
+        case INTEGER, DECIMAL -> comparableNumber(value, type);
         case TEXT -> unpadded(convert(value, ColumnType.TEXT), type);
         case DATE ->
             Timestamps.isStoredDate(dateText(value))
@@ -162,6 +162,12 @@ public final class Coercion {
         .formatted(sql, literal(type.specification()), use, literal(column));
   }
 
+  /** Returns the SQL that converts the value of an expression to a wide decimal. */
+  public static String call(String sql, ColumnType type, Use use, String column) {
+    return "lockstep_convert(%s, '%s', '%s', %s)"
+        .formatted(sql, type.storedName(), use, literal(column));
+  }
+
   /** The SQL literal of a value. */
   public static String literal(Object value) {
     if (value instanceof String text) {
@@ -184,7 +190,7 @@ public final class Coercion {
     return switch (type.kind()) {
       case BOOLEAN -> bool(value);
       case INTEGER -> integer(value, type);
-      case DECIMAL -> decimal(Decimals.of(value), type);
+      case DECIMAL -> decimal(type.isWide() ? WideDecimal.of(value) : Decimals.of(value), type);
       case REAL -> real(value);
       case TEXT -> unpadded(text(value, type.size()), type);
       case DATE ->
@@ -237,7 +243,7 @@ public final class Coercion {
 
   private static Object decimal(BigDecimal exact, ColumnType type) throws InvalidValueException {
     if (type.scale() == ColumnType.UNLIMITED) {
-      return Decimals.stored(exact);
+      return type.isWide() ? WideDecimal.stored(exact) : Decimals.stored(exact);
     }
     BigDecimal rounded =
         exact.scale() > type.scale() ? exact.setScale(type.scale(), RoundingMode.HALF_UP) : exact;
@@ -245,6 +251,8 @@ public final class Coercion {
       throw new InvalidValueException(
           OUT_OF_RANGE,
           "the number has more than " + type.integerDigitsMax() + " digits before the point");
+    } else if (type.isWide()) {
+      return WideDecimal.stored(rounded);
     }
     return type.scale() == 0 ? integer(rounded, ColumnType.BIGINT) : Decimals.stored(rounded);
   }
@@ -342,10 +350,13 @@ public final class Coercion {
         .toString();
   }
 
-  private static Object comparableNumber(Object value) throws InvalidValueException {
-    return value instanceof Long || value instanceof Double
-        ? value
-        : Decimals.comparable(Decimals.of(value));
+  private static Object comparableNumber(Object value, ColumnType type)
+      throws InvalidValueException {
+    if (value instanceof Long || value instanceof Double) {
+      return value;
+    }
+    BigDecimal decimal = Decimals.of(value);
+    return type.isWide() ? WideDecimal.stored(decimal) : Decimals.comparable(decimal);
   }
 
   /**

@@ -24,7 +24,9 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant, Custom
     /** {@code CHAR(n)}, in which trailing spaces are ignored. */
     FIXED_LENGTH,
     /** {@code TIMESTAMP WITH TIME ZONE}, whose literals may have an offset. */
-    WITH_ZONE
+    WITH_ZONE,
+    /** A decimal that has all its declared digits, as a {@link WideDecimal}. Others have 15. */
+    WIDE
   }
 
   /** The type families. Types within a family differ only in size, scale and variant. */
@@ -52,8 +54,11 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant, Custom
   static final int SECOND_SCALE = 6;
 
   static final int SECOND_SCALE_MAX = 9;
-  private static final int WHOLE_UNITS_SCALE_MAX = 6;
+  static final int WHOLE_UNITS_SCALE_MAX = 6;
   private static final int PRECISION_MAX = 1000;
+
+  /** Every whole number of this many digits fits 64 bits. */
+  private static final int WHOLE_DIGITS_MAX = 18;
 
   public static final ColumnType BOOLEAN = unlimited(Kind.BOOLEAN);
   public static final ColumnType SMALLINT = new ColumnType(Kind.INTEGER, Short.SIZE, 0);
@@ -106,6 +111,9 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant, Custom
    * declaration is empty or unknown.
    */
   public static ColumnType of(String declaration) {
+    if (StoredTypeName.isWide(declaration)) {
+      return ofBuiltIn(StoredTypeName.shown(declaration)).widened();
+    }
     ColumnType stored = StoredTypeName.parse(declaration);
     return stored != null ? stored : ofBuiltIn(declaration);
   }
@@ -179,7 +187,25 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant, Custom
    * digits.
    */
   public boolean hasWholeUnits() {
-    return kind == Kind.DECIMAL && scale >= 1 && scale <= WHOLE_UNITS_SCALE_MAX;
+    return kind == Kind.DECIMAL && !isWide() && scale >= 1 && scale <= WHOLE_UNITS_SCALE_MAX;
+  }
+
+  public boolean isWide() {
+    return variant == Variant.WIDE;
+  }
+
+  /** Returns the wide form of a decimal type that allows long values, and any other as it is. */
+  public ColumnType widened() {
+    int shortDigits = scale == 0 ? WHOLE_DIGITS_MAX : Decimals.DIGITS_MAX;
+    return kind == Kind.DECIMAL
+            && (size == UNLIMITED || size > shortDigits || scale > Decimals.EXPONENT_MAX)
+        ? new ColumnType(kind, size, scale, Variant.WIDE)
+        : this;
+  }
+
+  /** Returns the type with the same declaration that is not wide. */
+  public ColumnType narrowed() {
+    return isWide() ? new ColumnType(kind, size, scale) : this;
   }
 
   /**
@@ -198,6 +224,11 @@ public record ColumnType(Kind kind, int size, int scale, Variant variant, Custom
   /** Returns this type as users write it. */
   public String name() {
     return custom == null ? sql() : custom.name();
+  }
+
+  /** Like {@link #sql}, but tells a wide decimal from a narrow one. */
+  public String storedName() {
+    return isWide() ? StoredTypeName.ofWide(sql()) : sql();
   }
 
   /** Returns this type as it is written in stored SQL. */

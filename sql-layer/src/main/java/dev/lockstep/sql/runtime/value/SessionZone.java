@@ -87,14 +87,17 @@ public record SessionZone(LongToIntFunction offsets) {
 
   /**
    * Prepares a value for its conversion to a type. A text for a TIMESTAMPTZ becomes its time in
-   * UTC, and one for a TIMESTAMP or DATE loses its offset. So do the elements of arrays. All else
-   * stays, also an invalid text, which the conversion will report.
+   * UTC, and one for a TIMESTAMP or DATE loses its offset. So do the elements of arrays, and the
+   * bounds of a TSTZRANGE. All else stays, also an invalid text, which the conversion will report.
    */
   public Object prepare(Object value, ColumnType type) throws InvalidValueException {
     if (!(value instanceof String text)) {
       return value;
+    } else if (type.custom() == RangeType.TSTZRANGE) {
+      return RangeText.parse(text).respelled(bound -> Timestamps.text(read(bound))).toString();
     } else if (type.custom() instanceof ArrayType array
-        && array.element().kind() == ColumnType.Kind.TIMESTAMP
+        && (array.element().kind() == ColumnType.Kind.TIMESTAMP
+            || array.element().custom() == RangeType.TSTZRANGE)
         && text.startsWith("{")) {
       List<String> elements = new ArrayList<>();
       for (String element : ArrayText.parse(text)) {

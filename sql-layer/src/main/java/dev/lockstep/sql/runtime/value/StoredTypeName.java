@@ -1,5 +1,6 @@
 package dev.lockstep.sql.runtime.value;
 
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -18,6 +19,9 @@ public final class StoredTypeName {
 
   /** How the stored names of those types begin. */
   public static final String DEFINED_PREFIX = "LOCKSTEP_TEXT_" + DEFINED + "_";
+
+  /** Ends the name of a wide decimal. With BLOB in it, SQLite turns no text into a number. */
+  public static final String WIDE_MARK = "LOCKSTEP_BLOB_WIDE";
 
   private static final Pattern NAME =
       Pattern.compile("LOCKSTEP_(?:TEXT|BLOB)_([A-Z]++)(?:_(\\w++))?");
@@ -39,6 +43,19 @@ public final class StoredTypeName {
    */
   public static String ofUnknown(String written) {
     return "LOCKSTEP_BLOB_OTHER_" + escaped(written);
+  }
+
+  /**
+   * Returns the name for a wide decimal, such as {@code "NUMERIC(38,2) LOCKSTEP_BLOB_WIDE"} with
+   * its quotes. Drivers of all releases ignore what follows the parentheses.
+   */
+  public static String ofWide(String written) {
+    return '"' + written + (written.contains("(") ? " " : "() ") + WIDE_MARK + '"';
+  }
+
+  /** Whether a declaration comes from {@link #ofWide}. SQLite reports it without the quotes. */
+  public static boolean isWide(String declaration) {
+    return declaration.endsWith(") " + WIDE_MARK) || declaration.endsWith(") " + WIDE_MARK + '"');
   }
 
   /** Returns the name for a {@link TypeDefinition}. Drivers recognise its family. */
@@ -67,11 +84,14 @@ public final class StoredTypeName {
   }
 
   public static boolean isStored(String declaration) {
-    return match(declaration) != null;
+    return match(declaration) != null || isWide(declaration);
   }
 
   /** Returns the user's name for a stored name, and any other declaration as it is. */
   public static String shown(String declaration) {
+    if (isWide(declaration)) {
+      return declaration.replace(" " + WIDE_MARK, "").replace("\"", "").replace("()", "");
+    }
     Matcher name = match(declaration);
     if (name == null) {
       return declaration;
@@ -89,8 +109,19 @@ public final class StoredTypeName {
     return declaration.startsWith("LOCKSTEP_TEXT_ARRAY")
             || declaration.startsWith("LOCKSTEP_TEXT_ENUM")
             || declaration.startsWith(DEFINED_PREFIX)
-        ? declaration
+        ? withoutSchema(declaration)
         : shown(declaration);
+  }
+
+  private static String withoutSchema(String declaration) {
+    ColumnType type = parse(declaration);
+    if (type == null || type.custom() == null) {
+      return declaration;
+    }
+    ColumnType plain =
+        EnumType.replaceIn(
+            type, each -> new EnumType(QualifiedName.localPart(each.name()), each.labels()));
+    return plain.equals(type) ? declaration : plain.custom().storedName();
   }
 
   /** Returns null if the declaration is no stored name. */

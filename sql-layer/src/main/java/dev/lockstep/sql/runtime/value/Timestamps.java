@@ -30,6 +30,9 @@ public final class Timestamps {
    */
   private static final String STORED_SHAPE = "9999-19-39 29:59:59.999999999";
 
+  private static final int DATE_LENGTH = STORED_SHAPE.indexOf(' ');
+  private static final int POINT = STORED_SHAPE.indexOf('.');
+
   private static final int YEAR_MAX = 9999;
 
   /**
@@ -62,7 +65,7 @@ public final class Timestamps {
   }
 
   private static LocalTime storedTime(String text) {
-    int nanos = digits(text, STORED_SHAPE.indexOf('.') + 1, STORED_SHAPE.length());
+    int nanos = digits(text, POINT + 1, STORED_SHAPE.length());
     return LocalTime.of(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19), nanos);
   }
 
@@ -81,7 +84,7 @@ public final class Timestamps {
    * parsing.
    */
   static boolean isStored(String text, int scale) {
-    int fraction = text.length() - STORED_SHAPE.indexOf('.') - 1;
+    int fraction = text.length() - POINT - 1;
     if (fraction != -1
         && (fraction <= 0
             || fraction > Math.min(scale, ColumnType.SECOND_SCALE_MAX)
@@ -94,7 +97,7 @@ public final class Timestamps {
 
   /** Whether the string is a valid date in the storage format, {@code YYYY-MM-DD}. */
   static boolean isStoredDate(String text) {
-    return text.length() == STORED_SHAPE.indexOf(' ') && hasStoredShape(text);
+    return text.length() == DATE_LENGTH && hasStoredShape(text);
   }
 
   /**
@@ -217,10 +220,7 @@ public final class Timestamps {
   }
 
   public static String text(LocalDate date) throws InvalidValueException {
-    if (date.getYear() < 1 || date.getYear() > YEAR_MAX) {
-      throw new InvalidValueException(DATETIME_OVERFLOW, "the year is not between 1 and 9999");
-    }
-    return date.toString();
+    return text(date, LocalTime.MIDNIGHT, DATE_LENGTH);
   }
 
   public static String text(LocalTime time) {
@@ -228,6 +228,35 @@ public final class Timestamps {
   }
 
   public static String text(LocalDateTime moment) throws InvalidValueException {
-    return text(moment.toLocalDate()) + " " + text(moment.toLocalTime());
+    int length = STORED_SHAPE.length();
+    for (int unit = 1_000; unit <= 1_000_000 && moment.getNano() % unit == 0; unit *= 1_000) {
+      length -= 3;
+    }
+    return text(moment.toLocalDate(), moment.toLocalTime(), moment.getNano() == 0 ? POINT : length);
+  }
+
+  /** Fills the start of the stored shape. Queries do this for each row, so it joins no strings. */
+  private static String text(LocalDate date, LocalTime time, int length)
+      throws InvalidValueException {
+    if (date.getYear() < 1 || date.getYear() > YEAR_MAX) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "the year is not between 1 and 9999");
+    }
+    char[] text = STORED_SHAPE.toCharArray();
+    putDigits(text, 0, 4, date.getYear());
+    putDigits(text, 5, 7, date.getMonthValue());
+    putDigits(text, 8, 10, date.getDayOfMonth());
+    putDigits(text, 11, 13, time.getHour());
+    putDigits(text, 14, 16, time.getMinute());
+    putDigits(text, 17, 19, time.getSecond());
+    putDigits(text, POINT + 1, text.length, time.getNano());
+    return new String(text, 0, length);
+  }
+
+  private static void putDigits(char[] text, int start, int end, int number) {
+    int rest = number;
+    for (int i = end - 1; i >= start; i--) {
+      text[i] = (char) ('0' + rest % 10);
+      rest /= 10;
+    }
   }
 }

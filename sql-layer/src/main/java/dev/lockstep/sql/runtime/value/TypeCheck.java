@@ -84,7 +84,7 @@ public final class TypeCheck {
           type.equals(ColumnType.BIGINT)
               ? "$ = $ | 0"
               : "$ = $ | 0 AND $ BETWEEN " + (-type.integerMax() - 1) + " AND " + type.integerMax();
-      case DECIMAL -> decimal(type);
+      case DECIMAL -> type.isWide() ? wideDecimal(type) : decimal(type);
       case TEXT -> type.size() == ColumnType.UNLIMITED ? null : "length($) <= " + type.size();
       case DATE -> "$ GLOB '????-[01]?-[0-3]?'";
       case TIME -> time("??:??:??");
@@ -109,6 +109,28 @@ public final class TypeCheck {
       return "$ = round($ * 1e" + type.scale() + ") / 1e" + type.scale() + " AND " + range;
     }
     return type.scale() == 0 ? "$ = $ | 0 AND " + range : range;
+  }
+
+  /**
+   * Returns the CHECK condition for a {@link WideDecimal}: a number, or the digits of a long one.
+   */
+  private static String wideDecimal(ColumnType type) {
+    boolean hasScale = type.scale() != ColumnType.UNLIMITED;
+    int before = hasScale ? type.integerDigitsMax() : WideDecimal.DIGITS_MAX;
+    int after = hasScale ? type.scale() : WideDecimal.DIGITS_MAX;
+    String number = "$ > -1e%1$s AND $ < 1e%1$s".formatted(Math.min(before, Decimals.EXPONENT_MAX));
+    if (after <= ColumnType.WHOLE_UNITS_SCALE_MAX) {
+      // Only a number of up to 15 digits can be tested for further places.
+      number +=
+          " AND ($ = round($ * 1e%1$s) / 1e%1$s OR $ NOT BETWEEN -1e%2$s AND 1e%2$s)"
+              .formatted(after, Decimals.DIGITS_MAX - after);
+    }
+    String digits =
+        ("$ GLOB '[-0-9]*' AND $ NOT GLOB '?*[^.0-9]*' AND $ NOT GLOB '*.*0' AND length($) > %s"
+                + " AND instr(ltrim($, '-0') || '.', '.') <= %s"
+                + " AND length($) - instr($ || '.', '.') <= %s")
+            .formatted(Decimals.DIGITS_MAX, Math.max(before, 0) + 1, after);
+    return "iif(typeof($) = 'text', " + digits + ", " + number + ")";
   }
 
   /**

@@ -44,6 +44,15 @@ public record TypeKey(
 
   /** Returns the SQL for the key of a value. */
   public String around(String sql) {
-    return function + "(" + sql + (constant == null ? "" : ", " + constant) + ")";
+    return call(function, sql);
+  }
+
+  /** Like {@link #around}, in the definition of a companion. */
+  public String inCompanion(String sql) {
+    return call(companion.function(), sql);
+  }
+
+  private String call(String name, String sql) {
+    return name + "(" + sql + (constant == null ? "" : ", " + constant) + ")";
   }
 }

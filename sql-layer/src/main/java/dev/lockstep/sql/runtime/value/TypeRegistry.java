@@ -17,7 +17,13 @@ public final class TypeRegistry {
           CitextType.CITEXT,
           IntervalType.INTERVAL,
           InetType.INET,
-          InetType.CIDR);
+          InetType.CIDR,
+          RangeType.INT4RANGE,
+          RangeType.INT8RANGE,
+          RangeType.NUMRANGE,
+          RangeType.DATERANGE,
+          RangeType.TSRANGE,
+          RangeType.TSTZRANGE);
 
   /** The types whose indexes have companions. */
   public static final List<TypeDefinition> INDEXED =

@@ -163,6 +163,8 @@ public final class TypedValues {
         throw mismatch(target, "a double halfway between two values", "bind a BigDecimal");
       }
       return real;
+    } else if (number instanceof Float single && target.type().equals(FloatForms.AS_LITERAL)) {
+      return FloatForms.literal(single);
     } else if (number instanceof Float && target.type().kind() == ColumnType.Kind.DECIMAL) {
       return new BigDecimal(real).round(FLOAT_DIGITS);
     }

@@ -33,11 +33,13 @@ final class BlockParser {
   private record Enclosing(String label, boolean isLoop) {}
 
   private final RoutineTokens tokens;
+  private final BodyRules rules;
   private final SimpleStatementParser simple;
   private final Deque<Enclosing> enclosing = new ArrayDeque<>();
 
   BlockParser(RoutineTokens tokens, BodyRules rules) {
     this.tokens = tokens;
+    this.rules = rules;
     this.simple = new SimpleStatementParser(tokens, rules);
   }
 
@@ -93,10 +95,10 @@ final class BlockParser {
     if (tokens.accept("ALIAS", "FOR")) {
       return new Alias(line, name, tokens.variable());
     } else if (tokens.atAny("CURSOR", "SCROLL") || tokens.at("NO", "SCROLL")) {
-      throw BodyRules.cursors();
+      return cursor(line, name);
     }
     boolean isConstant = tokens.accept("CONSTANT");
-    RoutineType type = new SignatureParser(tokens).type();
+    RoutineType type = new SignatureParser(tokens).typeOfVariable();
     if (tokens.at("COLLATE")) {
       throw Refusal.unsupported(
           "COLLATE on a variable is not supported; write it in the comparison");
@@ -108,6 +110,27 @@ final class BlockParser {
           SqlState.NULL_VALUE_NOT_ALLOWED, name + " is NOT NULL, and so needs a default value");
     }
     return new Variable(line, name, type, isConstant, isNotNull, initial);
+  }
+
+  private Declaration cursor(int line, String name) throws StatementException {
+    rules.requireNoTrigger("a cursor", "use FOR … IN SELECT");
+    tokens.accept("NO");
+    tokens.accept("SCROLL");
+    tokens.expect("CURSOR");
+    List<Variable> parameters =
+        tokens.at("(")
+            ? tokens.arguments(
+                () ->
+                    new Variable(
+                        line,
+                        tokens.name(),
+                        new SignatureParser(tokens).typeOfVariable(),
+                        false,
+                        false,
+                        null))
+            : List.of();
+    tokens.require(tokens.acceptAny("FOR", "IS"));
+    return new PlStatement.Cursor(line, name, parameters, tokens.until());
   }
 
   private List<String> conditions() throws StatementException {
@@ -204,7 +227,7 @@ final class BlockParser {
     List<Target> targets = tokens.list(simple::target);
     tokens.expect("IN");
     if (tokens.at("EXECUTE")) {
-      throw BodyRules.dynamicSql();
+      rules.checkSql(tokens);
     }
     boolean isReverse = tokens.accept("REVERSE");
     String first = tokens.until("..", "LOOP");

@@ -6,17 +6,11 @@ import dev.lockstep.sql.runtime.error.StatementException;
 
 /** What the statements of a body may be, given the head of their routine. */
 record BodyRules(Routine.Kind kind, RoutineType returns, boolean returnsSet, boolean hasOutputs) {
-  static StatementException cursors() {
-    return Refusal.unsupported("cursors are not supported; use FOR … IN SELECT, or RETURN QUERY");
-  }
-
-  static StatementException dynamicSql() {
-    return Refusal.unsupported(Routine.NO_DYNAMIC_SQL);
-  }
-
-  /** Whether EXECUTE may stand as a statement. In a trigger function, it would block a table. */
-  boolean admitsExecute() {
-    return returns.kind() != RoutineType.Kind.TRIGGER;
+  /** Refuses in a trigger function what only the leader can run, as a step of a transaction. */
+  void requireNoTrigger(String feature, String remedy) throws StatementException {
+    if (returns.kind() == RoutineType.Kind.TRIGGER) {
+      throw Refusal.unsupported(feature + " is not supported in a trigger function; " + remedy);
+    }
   }
 
   /** Checks the first word of an SQL statement. */
@@ -32,13 +26,10 @@ record BodyRules(Routine.Kind kind, RoutineType returns, boolean returnsSet, boo
           "UPDATE",
           "DELETE",
           "MERGE",
-          "CALL" -> {}
-      case "EXECUTE" -> {
-        if (kind != Routine.Kind.DO) {
-          throw dynamicSql();
-        }
-      }
-      case "OPEN", "FETCH", "MOVE", "CLOSE" -> throw cursors();
+          "CALL",
+          "REFRESH",
+          "EXECUTE" -> {}
+      case "OPEN", "FETCH", "MOVE", "CLOSE" -> requireNoTrigger("a cursor", "use FOR … IN SELECT");
       case "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE", "START", "ABORT" ->
           throw Refusal.unsupported(
               keyword
@@ -59,23 +50,9 @@ record BodyRules(Routine.Kind kind, RoutineType returns, boolean returnsSet, boo
           "ANALYZE",
           "REINDEX",
           "CLUSTER",
-          "REFRESH" -> {
-        if (kind != Routine.Kind.DO) {
-          throw Refusal.unsupported(
-              keyword
-                  + " in a function or procedure is not supported; run it by itself, or in a DO"
-                  + " block");
-        }
-      }
-      case "DO",
-          "COPY",
-          "EXPLAIN",
-          "SHOW",
-          "VACUUM",
-          "PRAGMA",
-          "PREPARE",
-          "DEALLOCATE",
-          "DISCARD" ->
+          "DO" ->
+          requireNoTrigger(keyword, "run it by itself");
+      case "COPY", "EXPLAIN", "SHOW", "VACUUM", "PRAGMA", "PREPARE", "DEALLOCATE", "DISCARD" ->
           throw Refusal.unsupported(keyword + " in a routine is not supported; run it by itself");
       default -> tokens.require(false);
     }

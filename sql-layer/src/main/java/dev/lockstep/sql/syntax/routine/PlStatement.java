@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax.routine;
 
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,20 @@ public sealed interface PlStatement {
     return all;
   }
 
+  /** Returns the text from EXECUTE on, if this is such a statement or loop; else null. */
+  default String execute() {
+    String sql = this instanceof ForQuery loop ? loop.query() : "";
+    sql = this instanceof Sql statement ? statement.sql() : sql;
+    return Words.of(sql).are(0, "EXECUTE") ? sql : null;
+  }
+
   /** An entry of DECLARE. */
   sealed interface Declaration {
+    default boolean isCursor() {
+      return this instanceof Cursor
+          || (this instanceof Variable variable && variable.type().isCursor());
+    }
+
     int line();
 
     String name();
@@ -40,6 +53,10 @@ public sealed interface PlStatement {
       boolean isConstant,
       boolean isNotNull,
       String initial)
+      implements Declaration {}
+
+  /** {@code name CURSOR (parameters) FOR query}. */
+  record Cursor(int line, String name, List<Variable> parameters, String query)
       implements Declaration {}
 
   /** {@code name ALIAS FOR target}, where the target is a name or such as {@code $1}. */
@@ -139,6 +156,7 @@ public sealed interface PlStatement {
       List<PlStatement> body)
       implements Loop {}
 
+  /** FOR over rows. The query may also be an EXECUTE, or a cursor with its arguments. */
   record ForQuery(
       int line, String label, List<Target> targets, String query, List<PlStatement> body)
       implements Loop {}
@@ -186,7 +204,7 @@ public sealed interface PlStatement {
   record Perform(int line, String query) implements PlStatement {}
 
   /**
-   * A query, a change, a CALL, or in a DO block also a definition.
+   * A query, a change, a CALL, a definition, an EXECUTE, or a statement on a cursor.
    *
    * @param keyword the first token in upper case
    * @param sql the text without its INTO clause

@@ -3,7 +3,6 @@ package dev.lockstep.sql.syntax.routine;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A function, a procedure or a DO block.
@@ -14,6 +13,7 @@ import java.util.Optional;
  * @param returns without a RETURNS type, the type of a function's only output, RECORD if there are
  *     other outputs, or else VOID
  * @param returnsSet true for SETOF and TABLE
+ * @param searchPath the schemas of {@code SET search_path}, or null for those of the caller
  * @param source the body's text, whose first line has the number 1
  * @param body in the language SQL, a block with only {@link PlStatement.Sql} statements; {@code
  *     RETURN x} is {@code SELECT x} there
@@ -29,13 +29,10 @@ public record Routine(
     Volatility volatility,
     boolean isStrict,
     boolean isSecurityDefiner,
+    List<String> searchPath,
     VariableConflict variableConflict,
     String source,
     PlStatement.Block body) {
-
-  /** The error of an EXECUTE outside a DO block. */
-  public static final String NO_DYNAMIC_SQL =
-      "EXECUTE is not supported; write the statement itself, with variables for its values";
 
   public enum Kind {
     FUNCTION,
@@ -96,17 +93,10 @@ public record Routine(
         volatility,
         isStrict,
         isSecurityDefiner,
+        searchPath,
         variableConflict,
         source,
         other);
-  }
-
-  /** Words the refusal of the body's first EXECUTE, if it has one. */
-  public Optional<String> dynamicSqlRefusal() {
-    return body.flattened().stream()
-        .filter(each -> each instanceof PlStatement.Sql plain && plain.keyword().equals("EXECUTE"))
-        .findFirst()
-        .map(execute -> "%s (in %s, line %d)".formatted(NO_DYNAMIC_SQL, name, execute.line()));
   }
 
   public List<Parameter> inputs() {

@@ -28,7 +28,7 @@ public sealed interface RoutineCommand {
   record Comment(Reference routine, String text) implements RoutineCommand {}
 
   /** GRANT or REVOKE of EXECUTE. */
-  record Grant(boolean grants, List<Reference> routines, List<String> grantees)
+  record Grant(boolean grants, List<Reference> routines, String schema, List<String> grantees)
       implements RoutineCommand {}
 
   record CreateTrigger(FunctionTrigger trigger, boolean orReplace) implements RoutineCommand {}

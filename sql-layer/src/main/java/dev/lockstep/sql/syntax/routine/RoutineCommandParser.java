@@ -114,11 +114,8 @@ public final class RoutineCommandParser {
     List<Reference> routines =
         all ? List.of(new Reference(kind, null, null)) : tokens.list(() -> reference(kind));
     String schema = all && tokens.accept("IN", "SCHEMA") ? tokens.name() : "public";
-    if (!schema.equals("public") && !schema.equals("main")) {
-      throw RoutineTokens.noSuchSchema(schema);
-    }
     tokens.expect(grants ? "TO" : "FROM");
-    return new RoutineCommand.Grant(grants, routines, tokens.list(tokens::name));
+    return new RoutineCommand.Grant(grants, routines, schema, tokens.list(tokens::name));
   }
 
   private Routine.Kind kind() throws StatementException {

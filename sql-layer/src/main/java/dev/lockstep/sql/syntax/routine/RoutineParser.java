@@ -22,7 +22,7 @@ public final class RoutineParser {
   /** The settings that cannot change a result. */
   private static final Pattern IGNORED_SETTING =
       Pattern.compile(
-          "search_path|client_min_messages|row_security|plan_cache_mode|jit|enable_\\w+|\\w+_(mem|cost|collapse_limit)");
+          "client_min_messages|row_security|plan_cache_mode|jit|enable_\\w+|\\w+_(mem|cost|collapse_limit)");
 
   private final RoutineTokens tokens;
   private final List<Parameter> parameters = new ArrayList<>();
@@ -34,6 +34,7 @@ public final class RoutineParser {
   private Volatility volatility = Volatility.VOLATILE;
   private boolean isStrict;
   private boolean isSecurityDefiner;
+  private List<String> searchPath;
   private String source;
 
   /** Null until the body is being read. */
@@ -155,8 +156,9 @@ public final class RoutineParser {
       isSecurityDefiner = tokens.at("DEFINER");
       tokens.require(tokens.acceptAny("DEFINER", "INVOKER"));
     } else if (tokens.accept("SET")) {
-      skipSetting();
+      readSetting();
     } else if (tokens.accept("RESET")) {
+      searchPath = tokens.atAny("SEARCH_PATH", "ALL") ? null : searchPath;
       tokens.path();
     } else {
       readAttributeOfFunction();
@@ -179,13 +181,23 @@ public final class RoutineParser {
     }
   }
 
-  private void skipSetting() throws StatementException {
+  private void readSetting() throws StatementException {
     String setting = SqlNames.lower(String.join(".", tokens.path()));
-    if (!IGNORED_SETTING.matcher(setting).matches()) {
+    if (setting.equals("search_path")) {
+      readSearchPath();
+    } else if (!IGNORED_SETTING.matcher(setting).matches()) {
       throw Refusal.unsupported("SET " + setting + " on a routine is not supported; leave it out");
     } else if (!tokens.accept("FROM", "CURRENT")) {
       tokens.require(tokens.acceptAny("=", "TO"));
       tokens.list(tokens::constant);
+    }
+  }
+
+  private void readSearchPath() throws StatementException {
+    searchPath = null;
+    if (!tokens.accept("FROM", "CURRENT")) {
+      tokens.require(tokens.acceptAny("=", "TO"));
+      searchPath = tokens.accept("DEFAULT") ? null : tokens.list(tokens::constant);
     }
   }
 
@@ -250,6 +262,7 @@ public final class RoutineParser {
         volatility,
         isStrict,
         isSecurityDefiner,
+        searchPath,
         conflict,
         source,
         block);

@@ -1,6 +1,9 @@
 package dev.lockstep.sql.syntax.routine;
 
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,13 +39,19 @@ public record RoutineText(Routine routine, Function<RoutineType, String> types) 
           "limit",
           "offset");
 
+  /** The likely names of routines that only SQLite reserves. */
+  public static final List<String> SQLITE_KEYWORDS =
+      List.of("add", "nothing", "index", "transaction", "commit", "delete");
+
   public RoutineText(Routine routine) {
     this(routine, RoutineType::text);
   }
 
   /** Quotes a name if it needs quotes. */
   public static String name(String name) {
-    return name.matches("[a-z_][a-z0-9_]*") && !KEYWORDS.contains(name)
+    return QualifiedName.inMessage(name).matches("([a-z_][a-z0-9_]*\\.)?[a-z_][a-z0-9_]*")
+            && name.indexOf('.') < 0
+            && !KEYWORDS.contains(name)
         ? name
         : SqlNames.quoted(name);
   }
@@ -60,10 +69,19 @@ public record RoutineText(Routine routine, Function<RoutineType, String> types) 
         + (routine.volatility() == Routine.Volatility.VOLATILE ? "" : " " + routine.volatility())
         + (routine.isStrict() ? " STRICT" : "")
         + (routine.isSecurityDefiner() ? " SECURITY DEFINER" : "")
+        + searchPath()
         + " AS "
         + quote
         + routine.source()
         + quote;
+  }
+
+  private String searchPath() {
+    return routine.searchPath() == null
+        ? ""
+        : routine.searchPath().stream()
+            .map(Words::string)
+            .collect(Collectors.joining(", ", " SET search_path TO ", ""));
   }
 
   public String parameters() {

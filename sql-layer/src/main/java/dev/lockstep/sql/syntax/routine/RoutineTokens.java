@@ -138,7 +138,7 @@ final class RoutineTokens {
     return List.copyOf(path);
   }
 
-  /** Skips the name of the only schema, or that of the built-in objects. */
+  /** Skips the schema {@code public}, or that of the built-in objects. */
   void skipSchema() {
     if (peek(1).equals(".")
         && acceptAny("PUBLIC", "\"PUBLIC\"", "MAIN", "\"MAIN\"", "PG_CATALOG", "\"PG_CATALOG\"")) {
@@ -156,8 +156,7 @@ final class RoutineTokens {
   }
 
   static StatementException noSuchSchema(String name) {
-    return Refusal.of(
-        SqlState.INVALID_SCHEMA_NAME, "no such schema: " + name + "; use the schema public");
+    return Refusal.of(SqlState.INVALID_SCHEMA_NAME, "no such schema: " + name);
   }
 
   /** Returns the value of a string, which may continue on further lines. */

@@ -44,6 +44,18 @@ final class SignatureParser {
         : tokens.acceptOneOf(Routine.Mode.values(), otherwise);
   }
 
+  /** Reads the type of a variable. Unlike a signature, a body still has its schemas. */
+  RoutineType typeOfVariable() throws StatementException {
+    boolean isColumn = tokens.peek(3).equals("%") && tokens.peek(4).equals("TYPE");
+    if (!tokens.peek(1).equals(".") || isColumn || tokens.atAny("MAIN", "PG_CATALOG")) {
+      return type();
+    }
+    String schema = tokens.name();
+    tokens.expect(".");
+    RoutineType type = type();
+    return new RoutineType(type.kind(), type.text(), type.path(), schema);
+  }
+
   RoutineType type() throws StatementException {
     tokens.skipSchema();
     int start = tokens.position();
@@ -81,7 +93,6 @@ final class SignatureParser {
       case "record" -> RoutineType.Kind.RECORD;
       case "void" -> RoutineType.Kind.VOID;
       case "trigger" -> RoutineType.Kind.TRIGGER;
-      case "refcursor", "cursor" -> throw BodyRules.cursors();
       default -> RoutineType.Kind.NAMED;
     };
   }

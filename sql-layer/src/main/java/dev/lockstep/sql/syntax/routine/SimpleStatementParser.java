@@ -18,6 +18,7 @@ import dev.lockstep.sql.syntax.routine.PlStatement.Sql;
 import dev.lockstep.sql.syntax.routine.PlStatement.Target;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -155,9 +156,7 @@ final class SimpleStatementParser {
   }
 
   private PlStatement sql(int line) throws StatementException {
-    if (!tokens.at("EXECUTE") || !rules.admitsExecute()) {
-      rules.checkSql(tokens);
-    }
+    rules.checkSql(tokens);
     String keyword = tokens.peek(0);
     int start = tokens.position();
     tokens.until("INTO");
@@ -165,6 +164,10 @@ final class SimpleStatementParser {
       tokens.until("INTO");
     }
     String before = tokens.since(start);
+    Words words = Words.of(before);
+    if (words.contains(new Words.Range(0, words.size()), "WHERE", "CURRENT", "OF")) {
+      throw Refusal.unsupported("WHERE CURRENT OF is not supported; compare the row's key");
+    }
     if (!tokens.accept("INTO")) {
       return new Sql(line, keyword, before, List.of(), false);
     }

@@ -53,7 +53,7 @@ final class AggregateFunctions {
                   "count(DISTINCT paid)")
               .with(
                   RowCounts.OF_COLUMNS,
-                  takes(ANY).optional(1).returns(SqlType.COUNT),
+                  takes(ANY).optional(1).returns(SqlType.COUNT).loweredBy(Call::keepExact),
                   RowCounts.OVERLOAD),
           ofPairs("covar_pop", "The covariance of a population"),
           ofPairs("covar_samp", "The covariance of a sample"),
@@ -102,7 +102,7 @@ final class AggregateFunctions {
                       .loweredBy(OrderedAggregates::percentile)),
           aggregate(
                   "percentile_disc(x[, fraction])",
-                  "The value at the fraction 0, 0.5 or 1",
+                  "The value at a literal fraction",
                   "percentile_disc(0.5) WITHIN GROUP (ORDER BY qty)")
               .withinGroup()
               .with(
@@ -228,7 +228,14 @@ final class AggregateFunctions {
   private static Overload extreme(Overload overload) {
     return overload
         .returns(call -> Choices.orderedType(call).with(Trait.VARYING, false))
-        .loweredBy(call -> call.keep(Choices.ordered(call)));
+        .loweredBy(AggregateFunctions::extremeOf);
+  }
+
+  private static Operand extremeOf(Call call) throws StatementException {
+    List<Operand> values = Choices.ordered(call);
+    return call.size() == 1 && WideExtremes.areNeeded(call, values)
+        ? WideExtremes.ofRows(call, values.get(0))
+        : call.keep(values);
   }
 
   private static Overload ofOtherRow(Overload overload) {

@@ -92,10 +92,7 @@ public record Application(
     return function().templateFor(IntStream.range(0, size()).mapToObj(this::facts).toList());
   }
 
-  /**
-   * Refuses to repeat a volatile operand. A subquery cannot give the value a name, because SQLite
-   * evaluates an uncorrelated subquery only once for all rows.
-   */
+  /** Refuses to repeat a volatile operand that is not among the {@link HeldOperands}. */
   public void requireRepeatable(int index) throws StatementException {
     if (facts(index).isVolatile()) {
       throw Refusal.unsupported(

@@ -49,8 +49,18 @@ final class Arithmetic {
     if (sides.stream().anyMatch(side -> side.is(Kind.REAL))) {
       // An integer that overflows becomes a REAL, which a result of that type would hide.
       sides = sides.stream().map(call.conversions()::withoutOverflow).toList();
+      convertParameters(call, sides);
     }
     return followingParameters(call, apply(call, call.name(), sides.get(0), sides.get(1)));
+  }
+
+  /** Refuses a bound text that is no number, of which SQLite would read the first digits. */
+  private static void convertParameters(Call call, List<Operand> sides) {
+    for (Operand side : sides) {
+      if (side.is(Form.PARAMETER) && call.site().dialect().isPostgresql()) {
+        call.context().parameters().convert(side, ColumnType.REAL, Use.CAST, null);
+      }
+    }
   }
 
   static Operand remainder(Call call) throws StatementException {

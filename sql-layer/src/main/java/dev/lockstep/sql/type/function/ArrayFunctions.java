@@ -92,9 +92,7 @@ final class ArrayFunctions {
                       "array_to_string(ARRAY[id, qty], '-')")
                   .with(
                       ArraySignature.of(ARRAY, ANY_TEXT, ANY_TEXT)
-                          .gives(
-                              SqlType.TEXT,
-                              call -> call.plain("join", call.array(0), call.text(1), call.text(2)))
+                          .gives(SqlType.TEXT, ArrayFunctions::join)
                           .optional(1)),
               scalar("cardinality(a)", "The number of elements", "cardinality(ARRAY[id, qty])")
                   .with(
@@ -133,6 +131,11 @@ final class ArrayFunctions {
   private static String collect(ArrayCall array) throws StatementException {
     Call call = array.call();
     return SortedDistinct.call(call, "lockstep_array_agg", List.of(array.item(0)));
+  }
+
+  private static String join(ArrayCall array) throws StatementException {
+    String items = array.call().zones().shownArray(array.array(0), SqlType.of(array.type()));
+    return array.plain("join", items, array.text(1), array.text(2));
   }
 
   private static String length(ArrayCall call) throws StatementException {

@@ -1,18 +1,22 @@
 package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.lower.value.ArrayValues;
+import dev.lockstep.sql.lower.value.CollationKeys;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.ColumnType;
+import dev.lockstep.sql.runtime.value.FloatForms;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeErrors;
 import dev.lockstep.sql.type.TypeFamily;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lowers {@code value operator ANY (array)} or ALL. A test for membership becomes IN. */
@@ -53,6 +57,12 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
       return call.marked(like(elements));
     } else if (TypeFamily.isOrdering(operator)) {
       ArrayValues.requireOrder(common.type());
+      if (common.type().element().kind() == ColumnType.Kind.TEXT
+          && CollationKeys.among(
+                  List.of(call.argument(VALUE), Operand.of(elements, SqlType.TEXT)), call.site())
+              .isIcu()) {
+        throw unsupported(" for an array in a collation of ICU");
+      }
     } else if (!operator.equals("=") && !operator.equals("<>")) {
       throw unsupported("");
     }
@@ -67,9 +77,14 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
       return call.marked(
           isMembership && !all ? Prefilter.ofElement(common, item, elements, usual) : usual);
     }
+    Operand value = call.argument(VALUE);
     // A type marker would hide the condition from SQLite's planner.
     return call.result(
-        "((%s) %s (%s))".formatted(common.value(VALUE), all ? "NOT IN" : "IN", members));
+        "((%s) %s (%s))"
+            .formatted(
+                value.isLong() ? value.exact().sql() : common.value(VALUE),
+                all ? "NOT IN" : "IN",
+                members));
   }
 
   /**
@@ -77,9 +92,15 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
    */
   private @Nullable String members(String elements) throws StatementException {
     String literal = ArrayValues.stringIn(elements);
+    boolean hasBothForms = call.context().singleReals().hasBothForms(call.argument(VALUE));
     if (literal != null) {
       try {
-        return common.type().elements(literal).stream()
+        return memberType().elements(literal).stream()
+            .flatMap(
+                each ->
+                    hasBothForms && each instanceof Double real
+                        ? Stream.of(FloatForms.low(real), FloatForms.high(real))
+                        : Stream.of(each))
             .map(Coercion::literal)
             .collect(Collectors.joining(", "));
       } catch (InvalidValueException e) {
@@ -93,8 +114,25 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
         elements.startsWith("?")
             ? "json_each(%s)"
             : "(SELECT %s AS lockstep_set), json_each(lockstep_set)";
-    return (common.type().holdsBytes() ? "SELECT unhex(value) FROM " : "SELECT value FROM ")
-        + source.formatted(common.typed("members", elements));
+    String from =
+        " FROM "
+            + source.formatted(
+                "lockstep_array_members(%s, %s)"
+                    .formatted(elements, Coercion.literal(memberType().element().storedName())));
+    if (hasBothForms && !call.argument(SET).isVolatile()) {
+      return "SELECT lockstep_real_low(value)%1$s UNION ALL SELECT lockstep_real_high(value)%1$s"
+          .formatted(from);
+    }
+    return (common.type().holdsBytes() ? "SELECT unhex(value)" : "SELECT value") + from;
+  }
+
+  /** Returns the type that gives the elements in the form of the value: a long one as a text. */
+  private ArrayType memberType() throws StatementException {
+    return call.argument(VALUE).isLong()
+            && common.type().element().kind() == ColumnType.Kind.DECIMAL
+            && !call.site().dialect().isInUpgrade()
+        ? new ArrayType(ColumnType.NUMERIC.widened())
+        : common.type();
   }
 
   /** Ranks false, unknown and true as 0, 1 and 2. ANY is then the maximum, and ALL the minimum. */

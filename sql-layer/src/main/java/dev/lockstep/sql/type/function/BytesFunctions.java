@@ -69,6 +69,37 @@ final class BytesFunctions {
               .nodesOnly()
               .with(takes(BYTES, WHOLE).returns(SqlType.INTEGER).loweredBy(BytesFunctions::inJava)),
           scalar(
+                  "int2send int4send int8send(n)",
+                  "An integer as 2, 4 or 8 bytes, the highest first",
+                  "encode(int4send(258), 'hex')")
+              .unreserved()
+              .nodesOnly()
+              .with(takes(WHOLE).definedBy(call -> bytesOfInteger(call.name().charAt(3) - '0'))),
+          scalar(
+                  "set_bit(bytes, index, bit)",
+                  "Replaces one bit, counted from the lowest of the first byte",
+                  "encode(set_bit('\\x00'::bytea, 1, 1), 'hex')")
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes(BYTES, WHOLE, WHOLE)
+                      .definedAs(
+                          "set_byte(?1, ?2 >> 3, (get_byte(?1, ?2 >> 3) & ~(1 << (?2 & 7))) |"
+                              + " (CAST(CAST(CAST(?3 AS TEXT) AS BOOLEAN) AS INTEGER) << (?2 &"
+                              + " 7)))")),
+          scalar(
+                  "set_byte(bytes, index, n)",
+                  "Replaces one byte, counted from 0",
+                  "encode(set_byte('Hi', 1, 111), 'escape')")
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes(BYTES, WHOLE, WHOLE)
+                      // get_byte checks the index.
+                      .definedAs(
+                          "decode(overlay(encode(?1, 'hex') PLACING lpad(to_hex((?3 & 255) + 0 *"
+                              + " get_byte(?1, ?2)), 2, '0') FROM 2 * abs(?2) + 1 FOR 2), 'hex')")),
+          scalar(
                   "sha224 sha256 sha384 sha512(bytes)",
                   "A hash of the SHA-2 family",
                   "encode(sha256('Hi'), 'hex')")
@@ -76,9 +107,25 @@ final class BytesFunctions {
               .with(
                   takes(BYTES)
                       .definedBy(
-                          call -> "lockstep_digest(CAST(?1 AS BYTEA), '" + call.name() + "')")));
+                          call -> "lockstep_digest(CAST(?1 AS BYTEA), '" + call.name() + "')")),
+          scalar("uuid_in(s)", "The same as `s::uuid`", "uuid_in(md5(name)::cstring)")
+              .unreserved()
+              .nodesOnly()
+              .with(takes(STRING).definedAs("CAST(?1 AS UUID)")),
+          scalar("uuid_send(uuid)", "The 16 bytes of a UUID", "uuid_send(md5(name)::uuid)")
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes(ParameterType.of(SqlType.UUID))
+                      .definedAs(
+                          "decode(replace(CAST(CAST(?1 AS UUID) AS TEXT), '-', ''), 'hex')")));
 
   private BytesFunctions() {}
+
+  private static String bytesOfInteger(int bytes) {
+    return "decode(right(lpad(to_hex(CAST(CAST(?1 AS INT%d) AS BIGINT)), 16, '0'), %d), 'hex')"
+        .formatted(bytes, 2 * bytes);
+  }
 
   /** These Java functions read a text as bytes themselves, so the arguments stay as they are. */
   private static Operand inJava(Call call) throws StatementException {

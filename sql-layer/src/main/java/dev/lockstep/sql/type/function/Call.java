@@ -184,6 +184,11 @@ public final class Call {
     return keep(arguments());
   }
 
+  /** Like {@link #keep()}, for a call that takes a long decimal as it is. */
+  Operand keepExact() throws StatementException {
+    return keep(arguments().stream().map(Operand::exact).toList());
+  }
+
   /** Returns the call as it was written, with other values in the places of its operands. */
   Operand keep(List<Operand> values) throws StatementException {
     String sql = Splice.of(node, values, clauses());
@@ -206,6 +211,31 @@ public final class Call {
     return function + call.substring(call.substring(0, call.indexOf('(')).stripTrailing().length());
   }
 
+  /**
+   * Returns a call of another aggregate with this call's DISTINCT, FILTER and OVER.
+   *
+   * @param condition a further filter, or null
+   */
+  String aggregate(String function, String arguments, @Nullable String condition)
+      throws StatementException {
+    String filter = condition;
+    String window = "";
+    for (int i = 0; i < clauses().size(); i++) {
+      Form form = node.clauses().get(i).form();
+      String sql = clauses().get(i).sql();
+      if (form == Form.WINDOW) {
+        window = " OVER " + sql;
+      } else if (form != Form.SORT_KEY) {
+        filter = filter == null ? sql : "(" + sql + ") AND " + filter;
+      }
+    }
+    return function
+        + (application().options().distinct() ? "(DISTINCT " : "(")
+        + arguments
+        + (filter == null ? ")" : ") FILTER (WHERE " + filter + ")")
+        + window;
+  }
+
   /** Returns the name of the Java function that computes this one. */
   String javaName() {
     SqlFunction function = Objects.requireNonNull(overload.function());
@@ -225,6 +255,8 @@ public final class Call {
   String converted(Operand value, SqlType wanted) throws StatementException {
     if (wanted.is(Kind.TEXT)) {
       return conversions().toText(Padding.withoutPadding(value)).sql();
+    } else if (value.isLong() && wanted.is(Kind.REAL)) {
+      return context.longDecimals().nearestReal(value).sql();
     } else if (!value.adapts() || wanted.is(Kind.DYNAMIC) || wanted.is(Kind.CUSTOM)) {
       return Padding.withoutPadding(value).sql();
     }
@@ -232,8 +264,10 @@ public final class Call {
     return conversions().convert(value, target.toColumnType(), Use.CAST, null);
   }
 
-  /** Fills a template that has SQLite's meaning. It may repeat no volatile operand. */
-  String fill(String template, IntFunction<String> operand) throws StatementException {
+  /** Fills a template that has SQLite's meaning. It evaluates each volatile operand once. */
+  String fill(String written, IntFunction<String> operand) throws StatementException {
+    boolean isScalar = !overload.isAggregate() && node.clauses().isEmpty();
+    String template = isScalar ? HeldOperands.inLowered(written, application()) : written;
     int[] uses = new int[size()];
     PLACEHOLDER.matcher(template).results().forEach(place -> uses[index(place)]++);
     for (int i = 0; i < uses.length; i++) {

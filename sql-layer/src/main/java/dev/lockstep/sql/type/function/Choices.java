@@ -4,6 +4,7 @@ import static dev.lockstep.sql.type.function.ParameterType.ANY;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.value.Calculation;
+import dev.lockstep.sql.lower.value.DecimalTexts;
 import dev.lockstep.sql.lower.value.IntervalValues;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
@@ -136,17 +137,33 @@ final class Choices {
       return IntervalValues.with(
           writer.of(converted),
           writer.of(replace(operands, places, released)).withType(CommonTypes.widest(released)));
-    } else if (!call.type().is(Kind.DECIMAL) || values.stream().noneMatch(Operand::isQuotient)) {
-      return handOn(call, converted, places, writer);
+    } else if (!call.type().is(Kind.DECIMAL)
+        || values.stream().noneMatch(value -> value.isQuotient() && !value.isLong())) {
+      return withTexts(call, handOn(call, converted, places, writer), converted, places, writer);
     }
-    List<Operand> digits =
-        values.stream()
-            .map(call.context().longDecimals()::digits)
-            .map(Operand::withAllDigits)
-            .toList();
-    Operand exact = writer.of(replace(operands, places, digits));
+    Operand exact =
+        writer.of(replace(operands, places, values.stream().map(Operand::withAllDigits).toList()));
     // Dividing by one marks the calculation as a quotient.
-    return writer.of(converted).with(Calculation.of(exact).apply("/", Calculation.constant(1L)));
+    return handOn(call, converted, places, writer)
+        .with(Calculation.of(exact).apply("/", Calculation.constant(1L)));
+  }
+
+  /** Lets a choice among decimals of different scales become a text. */
+  private static Operand withTexts(
+      Call call, Operand choice, List<Operand> operands, List<Integer> places, Writer writer) {
+    SqlType type = call.node().type();
+    if (!type.is(Kind.DECIMAL) || (type.scale() >= 0 && !type.hasMixedScale())) {
+      return choice;
+    }
+    DecimalTexts.Alternatives texts =
+        () -> {
+          List<Operand> values = new ArrayList<>();
+          for (Operand value : pick(operands, places)) {
+            values.add(call.conversions().toText(value));
+          }
+          return writer.of(replace(operands, places, values)).withType(SqlType.TEXT).marked();
+        };
+    return choice.with(texts);
   }
 
   /**
@@ -157,12 +174,17 @@ final class Choices {
     Operand result = writer.of(operands);
     LongDecimals decimals = call.context().longDecimals();
     List<Operand> values = pick(operands, places);
-    if (!result.is(Kind.DECIMAL) || values.stream().noneMatch(decimals::isLong)) {
+    SqlType type = call.node().type();
+    if (!type.isWide() || values.stream().noneMatch(Operand::isLong)) {
       return result;
     }
-    SqlType type = call.node().type();
-    List<Operand> digits = values.stream().map(decimals::digits).toList();
-    Calculation exact = Calculation.of(writer.of(replace(operands, places, digits)).withType(type));
+    List<Operand> digits = values.stream().map(Operand::exact).toList();
+    Calculation exact =
+        Calculation.ofWide(writer.of(replace(operands, places, digits)).sql(), type, false);
+    List<Operand> results = values.stream().map(value -> decimals.asResult(value, type)).toList();
+    result =
+        LongDecimals.withWide(
+            result.withType(type), writer.of(replace(operands, places, results)).sql());
     List<Operand> units = new ArrayList<>();
     boolean repeatable = result.isRepeatable();
     for (Operand value : values) {

@@ -5,8 +5,10 @@ import static dev.lockstep.sql.type.function.ParameterType.ANY;
 import static dev.lockstep.sql.type.function.ParameterType.TEXT;
 import static dev.lockstep.sql.type.function.SqlFunction.scalar;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.EqualNulls;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.util.ArrayList;
@@ -40,7 +42,11 @@ final class ConditionFunctions {
               .partlyPortable()
               .with(extreme()),
           scalar("ifnull(a, b)", "Like `coalesce`", "ifnull(qty, 0)")
-              .with(Choices.among(takes(ANY, ANY).variadic(), Choices::all)),
+              .with(
+                  takes(ParameterType.EVERYTHING, ParameterType.EVERYTHING)
+                      .when(ConditionFunctions::isOfEqualNulls)
+                      .loweredBy(Call::keepExact),
+                  Choices.among(takes(ANY, ANY).variadic(), Choices::all)),
           scalar("iif if(condition, value, ...)", "A short form of `CASE`", "iif(paid, 0, price)")
               .with(Choices.among(takes(ANY, ANY).variadic(), Choices::branches)),
           scalar("least(value, ...)", "The least value that is not NULL", "least(price, qty, 5)")
@@ -78,7 +84,8 @@ final class ConditionFunctions {
           scalar("typeof(value)", "SQLite's storage class", "typeof(qty)")
               .with(
                   takes(TEXT.unchecked().or(value -> value.is(Kind.CUSTOM)))
-                      .returns(SqlType.TEXT)));
+                      .returns(SqlType.TEXT)
+                      .loweredBy(Call::keepExact)));
 
   private ConditionFunctions() {}
 
@@ -86,7 +93,14 @@ final class ConditionFunctions {
     return takes(ANY)
         .variadic()
         .returns(Choices::orderedType)
-        .loweredBy(call -> call.result(extremeOf(call, Choices.ordered(call))));
+        .loweredBy(ConditionFunctions::extremeOf);
+  }
+
+  private static Operand extremeOf(Call call) throws StatementException {
+    List<Operand> values = Choices.ordered(call);
+    return WideExtremes.areNeeded(call, values)
+        ? WideExtremes.ofValues(call, values)
+        : call.result(extremeOf(call, values));
   }
 
   /** Writes {@code min} or {@code max}, or else GREATEST or LEAST, which ignore NULL. */
@@ -116,5 +130,11 @@ final class ConditionFunctions {
                 IntStream.rangeClosed(1, call.size())
                     .mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END")
                     .collect(Collectors.joining(" + ", "(", ")")));
+  }
+
+  /** The companion for NULLS NOT DISTINCT puts one blob in the place of NULLs of any type. */
+  private static boolean isOfEqualNulls(Application call) {
+    Bound other = call.operand(1);
+    return other.syntax().span().in(other.source()).equals(EqualNulls.STAND_IN);
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.IntervalValues;
+import dev.lockstep.sql.lower.value.LocalDay;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Zones;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -72,14 +73,19 @@ final class DateFields {
     if (unitMicros == null) {
       return whole.marked();
     }
-    // Only a quotient may be rounded. The seconds since 1970 have 16 digits, and a decimal has 15.
+    // The seconds since 1970 have 16 digits. As a quotient, they are rounded where 15 must do.
     return Calculation.of(new Operand(call.node(), whole.sql(), SqlType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
+        .withPlaces(Long.toString(unitMicros).length() - 1)
         .write(call.node(), call.site().isPortable());
   }
 
   static Operand real(Call call) throws StatementException {
-    return call.marked(decimal(call).sql());
+    return call.marked(
+        call.context()
+            .longDecimals()
+            .nearestReal(call.context().longDecimals().complete(decimal(call)))
+            .sql());
   }
 
   /** Returns the field in lower case and in the singular. */
@@ -123,7 +129,7 @@ final class DateFields {
     }
     Operand moment = field.equals("epoch") ? source : zones.toWallClock(source);
     if (moment.type().hasDate() && OF_DATE.containsKey(field)) {
-      return "substr(" + moment.sql() + ", " + OF_DATE.get(field) + ")";
+      return "substr(" + LocalDay.of(moment, call.context()) + ", " + OF_DATE.get(field) + ")";
     }
     String text = DateText.field(call, field, moment);
     return text == null ? inJava("lockstep_field", field, moment) : text;

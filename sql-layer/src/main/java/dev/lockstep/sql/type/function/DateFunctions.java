@@ -69,6 +69,14 @@ final class DateFunctions {
                   takes(MOMENT).returns(SqlType.DATE).inLocalTime().loweredBy(DateFunctions::date),
                   withModifiers().when(call -> call.size() != 1).returns(SqlType.DATE)),
           scalar(
+                  "date_bin(stride, value, origin)",
+                  "The start of the value's bucket. The stride is a literal interval without"
+                      + " months",
+                  "date_bin('15 minutes', seen, '2026-01-01')")
+              .unreserved()
+              .nodesOnly()
+              .with(takes(ParameterType.EVERYTHING, MOMENT, MOMENT).definedBy(DateBuckets::bin)),
+          scalar(
                   "date_part(field, value)",
                   "Like `extract`",
                   "date_part('month', due)",
@@ -80,14 +88,17 @@ final class DateFunctions {
                       .loweredBy(DateFields::real))
               .partlyPortable(),
           scalar(
-                  "date_trunc(unit, value)",
+                  "date_trunc(unit, value [, zone])",
                   "The start of the year, week, hour or other unit",
-                  "date_trunc('week', seen)")
+                  "date_trunc('week', seen)",
+                  "date_trunc('day', seen, 'Europe/Berlin')")
               .prefixed()
               .with(
                   takes(TEXT.unchecked(), MOMENT)
                       .returns(DateFunctions::truncatedType)
-                      .loweredBy(DateFunctions::truncate))
+                      .loweredBy(DateFunctions::truncate),
+                  takes(TEXT.unchecked(), MOMENT, TEXT.unchecked())
+                      .definedBy(DateBuckets::truncatedInZone))
               .nodesOnly(),
           scalar(
                   "datetime([value, ...])",

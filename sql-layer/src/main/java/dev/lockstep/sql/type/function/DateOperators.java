@@ -17,7 +17,7 @@ final class DateOperators {
           Overload.of("CURRENT_DATE").returns(SqlType.DATE).loweredBy(DateOperators::today),
           Overload.takes()
               .named("CURRENT_TIME", "CURRENT_TIMESTAMP")
-              .returns(call -> Clocks.type(call.name(), call.site().clockHasFraction()))
+              .returns(call -> Clocks.type(call.name(), call.site()))
               .loweredBy(DateOperators::clock),
           Overload.of("AT TIME ZONE", ANY, ANY)
               .returns(call -> TimeZones.type(call.argument(0)))

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.value.LocalDay;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -40,12 +41,12 @@ final class DateText {
     if (end == null || end > length(moment) || !applies(call, "trunc")) {
       return null;
     }
-    return "(" + part(moment, 0, end) + " || " + Coercion.literal(START.substring(end)) + ")";
+    return "(" + part(call, moment, 0, end) + " || " + Coercion.literal(START.substring(end)) + ")";
   }
 
   /** Returns the SQL for {@code date(moment)}. */
   static @Nullable String day(Call call, Operand moment) {
-    return length(moment) > 0 && applies(call, "date") ? part(moment, 0, DATE_LENGTH) : null;
+    return length(moment) > 0 && applies(call, "date") ? part(call, moment, 0, DATE_LENGTH) : null;
   }
 
   /** Returns the SQL for a field of {@code extract} beside the year, the month and the day. */
@@ -54,7 +55,7 @@ final class DateText {
     if (end == null || end > length(moment) || !applies(call, "lockstep_field")) {
       return null;
     }
-    String number = "CAST(" + part(moment, end - 2, end) + " AS INTEGER)";
+    String number = "CAST(" + part(call, moment, end - 2, end) + " AS INTEGER)";
     return field.equals("quarter") ? "((" + number + " + 2) / 3)" : number;
   }
 
@@ -74,7 +75,7 @@ final class DateText {
       if (element.group(1) == null) {
         parts.add(Coercion.literal(name));
       } else if (start < length(moment)) {
-        parts.add(part(moment, start, start + name.length()));
+        parts.add(part(call, moment, start, start + name.length()));
         fields++;
       } else {
         return null;
@@ -87,7 +88,7 @@ final class DateText {
         || !applies(call, "to_char")) {
       return null;
     }
-    return isPrefix ? part(moment, 0, shape.length()) : String.join(" || ", parts);
+    return isPrefix ? part(call, moment, 0, shape.length()) : String.join(" || ", parts);
   }
 
   /** Returns how much of the form a value is sure to have. */
@@ -95,8 +96,9 @@ final class DateText {
     return moment.is(Kind.TIMESTAMP) ? FORM.length() : moment.is(Kind.DATE) ? DATE_LENGTH : 0;
   }
 
-  private static String part(Operand moment, int start, int end) {
-    return "substr(" + moment.sql() + ", " + (start + 1) + ", " + (end - start) + ")";
+  private static String part(Call call, Operand moment, int start, int end) {
+    String sql = end <= DATE_LENGTH ? LocalDay.of(moment, call.context()) : moment.sql();
+    return "substr(" + sql + ", " + (start + 1) + ", " + (end - start) + ")";
   }
 
   private static boolean applies(Call call, String word) {

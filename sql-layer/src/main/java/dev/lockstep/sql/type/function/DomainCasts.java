@@ -74,6 +74,12 @@ public final class DomainCasts {
   }
 
   private static String checked(String value, Domain domain) throws StatementException {
-    return "(CASE WHEN " + domain.condition(value) + " THEN " + value + " END)";
+    return "(CASE WHEN "
+        + domain.condition(value)
+        + " THEN "
+        + value
+        + " END"
+        + domain.collateClause()
+        + ")";
   }
 }

@@ -20,6 +20,9 @@ import java.util.List;
 final class FormatFunctions {
   static final List<SqlFunction> ALL =
       List.of(
+          scalar("pg_size_pretty(bytes)", "A size with its unit", "pg_size_pretty(qty * 1e6)")
+              .unreserved()
+              .inJava(takes(ParameterType.NUMERIC).returns(SqlType.TEXT)),
           scalar("quote_ident(s)", "The text as an SQL name", "quote_ident(name)")
               .inJava(takes(TEXT).returns(SqlType.TEXT)),
           scalar("quote_literal(value)", "The value as an SQL string", "quote_literal(name)")
@@ -93,6 +96,12 @@ final class FormatFunctions {
   private static Operand toChar(String function, Call call) throws StatementException {
     call.context().parameters().restrict(call.argument(0), Rule.NO_FLOATING_POINT);
     Operand value = call.zones().toWallClock(call.argument(0));
+    if (value.isLong() && !call.site().dialect().isInUpgrade()) {
+      return call.callOf(
+          "lockstep_decimal_to_char",
+          value.exact().sql(),
+          call.converted(call.argument(1), SqlType.TEXT));
+    }
     String text = DateText.formatted(call, value);
     return text == null
         ? call.callOf(function, value.sql(), call.converted(call.argument(1), SqlType.TEXT))
@@ -101,7 +110,7 @@ final class FormatFunctions {
 
   private static Operand instantToChar(Call call) throws StatementException {
     Zones zones = call.zones();
-    if (!zones.apply()) {
+    if (!zones.apply() || (zones.areRefused() && isSameInAllZones(call))) {
       return toChar("lockstep_instant_to_char", call);
     }
     Operand moment = call.argument(0);
@@ -112,6 +121,13 @@ final class FormatFunctions {
             call.converted(call.argument(1), SqlType.TEXT));
     String inUtc = zones.maySkip(moment) ? DateText.formatted(call, moment) : null;
     return call.marked(zones.unlessUtc(moment, inUtc, usual));
+  }
+
+  /** Whether a call formats a date without the time or the zone of its midnight. */
+  private static boolean isSameInAllZones(Call call) throws StatementException {
+    return call.argument(0).is(Kind.DATE)
+        && call.argument(1).literal() instanceof String template
+        && !template.matches("(?is).*(TZ|OF|HH|MI|SS).*");
   }
 
   private static Operand toTimestamp(Call call) throws StatementException {

@@ -36,6 +36,7 @@ public final class FunctionTable {
           new Section("Arrays", ArrayFunctions.ALL),
           new Section("Byte strings", BytesFunctions.ALL),
           new Section("IP addresses", InetOverloads.FUNCTIONS),
+          new Section("Ranges", RangeOverloads.FUNCTIONS),
           new Section("Aggregates", AggregateFunctions.AGGREGATES),
           new Section("Window functions", AggregateFunctions.WINDOWS),
           new Section("Bytes and identifiers", OtherFunctions.BYTES),
@@ -50,11 +51,13 @@ public final class FunctionTable {
           DomainCasts.ALL,
           SequenceFunctions.FORMS,
           InetOverloads.OPERATORS,
+          RangeOverloads.OPERATORS,
           JsonOperators.ALL,
           ArrayOperators.ALL,
           EnumOverloads.ALL,
           BytesOverloads.ALL,
           CitextOverloads.ALL,
+          CollationOverloads.ALL,
           DateOperators.ALL,
           TextOperators.ALL,
           NumberOperators.ALL,
@@ -70,6 +73,8 @@ public final class FunctionTable {
     all.add(AggregateFunctions.GROUPING);
     all.addAll(EnumOverloads.UNLISTED);
     all.addAll(SequenceFunctions.UNLISTED);
+    all.addAll(RangeOverloads.UNLISTED);
+    all.add(InvertedKeys.FUNCTION);
     all.addAll(RegexFunctions.UNLISTED);
     all.addAll(DateFunctions.UNLISTED);
     all.addAll(JsonbFunctions.UNLISTED);

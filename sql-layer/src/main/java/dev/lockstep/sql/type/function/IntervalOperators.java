@@ -22,6 +22,7 @@ final class IntervalOperators {
   private static final ParameterType TERM = SPAN.or(Intervals::isLiteral);
   private static final ParameterType VALUE = DateArithmetic.only(INTERVAL, INTERVAL::matches);
   private static final ParameterType DURATION = DateArithmetic.only(SqlType.DURATION);
+  private static final ParameterType TIME = DateArithmetic.only(SqlType.TIME);
 
   /** The characters that {@code lockstep_interval_keyed} puts before an interval. */
   private static final int KEY_LENGTH = 16;
@@ -57,6 +58,10 @@ final class IntervalOperators {
               .returns(INTERVAL)
               .loweredBy(
                   call -> call.callOf("lockstep_interval_divided", interval(call, 0), call.sql(1))),
+          // As a factor or a dividend, a time is the interval since midnight.
+          Overload.of("*", TIME, DateArithmetic.FACTOR).definedAs("(CAST(?1 AS INTERVAL) * ?2)"),
+          Overload.of("*", DateArithmetic.FACTOR, TIME).definedAs("(?1 * CAST(?2 AS INTERVAL))"),
+          Overload.of("/", TIME, DateArithmetic.FACTOR).definedAs("(CAST(?1 AS INTERVAL) / ?2)"),
           Overload.of("date_trunc", ParameterType.TEXT, SPAN)
               .returns(INTERVAL)
               .loweredBy(

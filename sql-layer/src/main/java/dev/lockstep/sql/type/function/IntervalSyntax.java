@@ -45,6 +45,9 @@ final class IntervalSyntax {
   private static String firstUnit(String value, String fields) {
     String[] range = fields.split(" TO ", 2);
     String unit = unitOf(range[value.matches("[+-]?[\\d.]+") ? range.length - 1 : 0]);
+    if (range.length == 1 && unit.equals("MINUTE") && value.matches("\\d+:\\d+")) {
+      return "HOUR";
+    }
     return range.length > 1 && unit.equals("DAY") && value.matches("\\d+:\\S+") ? "HOUR" : unit;
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.JsonType;
 import dev.lockstep.sql.runtime.value.ParameterCoercion.Use;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
@@ -77,7 +78,8 @@ final class JsonArrows {
                 .formatted(part.json(), normal, part.text().sql())
             : "lockstep_json_text(" + normal + ")";
     String usual = part.text().sql();
-    String sql = JsonPath.text(call, usual);
+    // With one arrow, this form is as cheap as the rule's.
+    String sql = call.node().operand(0).is(Form.COLUMN) ? usual : JsonPath.text(call, usual);
     Operand text =
         (sql.equals(usual) ? part.text() : part.text().marked(sql, SqlType.TEXT))
             .with(new JsonForms.Spaced(JsonPath.text(call, spaced)));

@@ -2,12 +2,12 @@ package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
+import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
 import dev.lockstep.sql.runtime.value.Decimals;
-import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.JsonTypes;
 import dev.lockstep.sql.type.SqlType;
@@ -30,12 +30,15 @@ record JsonPath(Call call, String document, String path, String word) {
 
   /** Returns the SQL for the call, which is {@code #>>} or ends a chain of arrows with a text. */
   static String text(Call call, String usual) throws StatementException {
-    Bound node = call.node();
-    boolean isOneArrow = call.name().equals("->>") && node.operand(0).is(Form.COLUMN);
-    JsonPath path = isOneArrow ? null : of(call, node);
-    return path == null
-        ? usual
-        : path.either("json_type(%1$s, %2$s) = 'text'", "%1$s ->> %2$s", usual);
+    JsonPath path = of(call, call.node());
+    if (path == null || !path.applies()) {
+      return usual;
+    }
+    String scalars =
+        "CASE ifnull(json_type(%1$s, %2$s), 'null') WHEN 'text' THEN %1$s ->> %2$s"
+            + " WHEN 'null' THEN NULL WHEN 'integer' THEN %1$s -> %2$s"
+            + " WHEN 'real' THEN %1$s -> %2$s ELSE ";
+    return scalars.formatted(path.document, path.path) + usual + " END";
   }
 
   /** Returns the call, which is a cast to a built-in type. */
@@ -48,8 +51,11 @@ record JsonPath(Call call, String document, String path, String word) {
     }
     // The cast of a number's text gives an integer for 2.0, as Lockstep's does.
     String value = type.is(Kind.DECIMAL) ? "CAST(%1$s -> %2$s AS NUMERIC)" : "%1$s ->> %2$s";
-    String sql = path.either(test, value, usual.sql());
-    return sql.equals(usual.sql()) ? usual : usual.marked(sql, type);
+    String sql = path.either(test, value, usual.exact().sql());
+    if (sql.equals(usual.exact().sql())) {
+      return usual;
+    }
+    return usual.isLong() ? LongDecimals.ofComputed(usual, sql) : usual.marked(sql, type);
   }
 
   /** Returns the condition under which a value fits a type. A short number is always in range. */
@@ -68,8 +74,12 @@ record JsonPath(Call call, String document, String path, String word) {
         : null;
   }
 
+  private boolean applies() {
+    return RowRules.apply(call.context(), RewriteRule.JSON_PATH, call.node(), word);
+  }
+
   private String either(String test, String value, String usual) {
-    if (!RowRules.apply(call.context(), RewriteRule.JSON_PATH, call.node(), word)) {
+    if (!applies()) {
       return usual;
     }
     String cases = "CASE WHEN " + test + " THEN " + value + " WHEN %1$s ->> %2$s NOTNULL THEN ";

@@ -11,7 +11,8 @@ import java.util.Objects;
 
 /**
  * Adds decimals of any length with SQLite's {@code sum}, which is fast but has only 64 bits. Each
- * term is cut into limbs of ten digits, and each limb has its own sum.
+ * term is cut into limbs of ten digits, and each limb has its own sum. This serves during an
+ * upgrade, when some replicas lack the aggregate that {@link WideSums} needs.
  */
 final class Limbs {
   private static final int DIGITS = 10;
@@ -57,13 +58,6 @@ final class Limbs {
       total = total == null ? part : total.then(part, "+", type, null);
     }
     return Objects.requireNonNull(total);
-  }
-
-  /** Returns a total of a fixed scale with a units form, which joins the sums of its limbs. */
-  static Calculation withUnits(Calculation total) {
-    List<String> sums = total.arguments();
-    String units = String.join(" + " + BASE + " * (", sums) + ")".repeat(sums.size() - 1);
-    return new Calculation(total.type(), total.formula(), sums, "(" + units + ")", true, true);
   }
 
   /** SQLite computes the limb, unless the term's units overflow. */

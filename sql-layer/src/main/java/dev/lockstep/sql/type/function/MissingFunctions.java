@@ -22,13 +22,11 @@ public final class MissingFunctions {
               "jsonb_path_\\w+", "in place of jsonpath, use @>, #> or jsonb_array_elements()"),
           new Missing("jsonb?_(to|populate)_record(set)?", "read the members with ->>"),
           new Missing(
-              "uuid_generate_v(1|1mc|3|5|7)|uuidv7",
-              "use gen_random_uuid(), or make the UUID in the application"),
+              "uuid_generate_v(3|5)", "use gen_random_uuid(), or make the UUID in the application"),
           new Missing(
-              "((strict_)?word_)?similarity|show_trgm|set_limit|levenshtein\\w*|soundex|d?metaphone",
-              "use ILIKE, or an FTS5 table with the trigram tokenizer"),
-          new Missing(
-              "unaccent", "use translate(), or store the text without accents in another column"),
+              "(strict_)?word_similarity|show_trgm|levenshtein\\w*|soundex|d?metaphone",
+              "use similarity() or ILIKE"),
+          new Missing("(set|show)_limit", "use the setting pg_trgm.similarity_threshold"),
           new Missing(
               "\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
               "for text search, use an FTS5 table and MATCH"),

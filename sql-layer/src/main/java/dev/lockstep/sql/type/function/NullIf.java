@@ -1,6 +1,5 @@
 package dev.lockstep.sql.type.function;
 
-import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.EqualityKeys;
 import dev.lockstep.sql.lower.value.LongDecimals;
 import dev.lockstep.sql.lower.value.Operand;
@@ -40,14 +39,12 @@ final class NullIf {
     if (needsKeys(call.argument(0), call.argument(1))) {
       return byKeys(call);
     }
-    Operand result = call.keep(Choices.ordered(call));
-    LongDecimals decimals = call.context().longDecimals();
-    if (decimals.isLong(call.argument(0)) && call.argument(1).literal() instanceof Long number) {
-      // The digits come as a number or as a text.
-      String exact =
-          "nullif(nullif(%s, %2$s), '%2$s')"
-              .formatted(decimals.digits(call.argument(0)).sql(), number);
-      return result.with(Calculation.of(result.with(exact, call.node().type())));
+    List<Operand> values = Choices.ordered(call);
+    Operand result = call.keep(call.context().singleReals().compare(call.arguments(), values));
+    if (result.is(Kind.DECIMAL) && values.stream().anyMatch(Operand::isLong)) {
+      // Equal values have the same wide form, and nullif() converts neither.
+      String exact = call.keep(values.stream().map(Operand::exact).toList()).sql();
+      return values.get(0).isLong() ? LongDecimals.ofComputed(result, exact) : call.result(exact);
     }
     if (!result.is(Kind.DATE) || !call.argument(1).is(Kind.TIMESTAMP)) {
       return result;

@@ -75,6 +75,12 @@ final class NumberFunctions {
           scalar("degrees(x)", "Radians as degrees", "degrees(x)")
               .partlyPortable()
               .with(takes(FLOAT).returns(SqlType.REAL).loweredBy(Floats::withinDomain)),
+          scalar("div(x, y)", "The quotient without its fraction", "div(price, 3)", "div(qty, 2)")
+              .unreserved()
+              .nodesOnly()
+              .with(
+                  takes(ParameterType.NUMERIC, ParameterType.NUMERIC)
+                      .definedAs("trunc(CAST(?1 - mod(?1, ?2) AS NUMERIC) / ?2)")),
           transcendental("exp(x)", "e to the power of x", "exp(x)"),
           scalar(
                   "floor(x[, unit])",

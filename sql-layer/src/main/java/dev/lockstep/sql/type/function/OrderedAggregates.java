@@ -89,10 +89,10 @@ final class OrderedAggregates {
 
   private static String groupConcat(Call call, String arguments, List<String> keys)
       throws StatementException {
-    return aggregate(
-        call,
+    return call.aggregate(
         "group_concat",
-        keys.isEmpty() ? arguments : arguments + " ORDER BY " + String.join(", ", keys));
+        keys.isEmpty() ? arguments : arguments + " ORDER BY " + String.join(", ", keys),
+        null);
   }
 
   /** Returns the value whose percentile is wanted. */
@@ -116,55 +116,75 @@ final class OrderedAggregates {
     return SqlType.REAL;
   }
 
+  /** Computes a percentile of the lowered values. */
+  private interface Percentile {
+    Operand of(Call call, Operand value) throws StatementException;
+  }
+
   static Operand percentile(Call call) throws StatementException {
+    return percentile(call, OrderedAggregates::bySqlite);
+  }
+
+  private static Operand percentile(Call call, Percentile percentile) throws StatementException {
     Operand value =
         call.size() == 2
             ? call.argument(0)
             : call.conversions()
                 .withoutOverflow(call.lower(call.node().clauses().get(0).operand(0)));
     if (!value.type().matches(IntervalTypes.INTERVAL)) {
-      return percentile(call, value);
+      boolean isReal = call.type().is(Kind.REAL);
+      return percentile.of(call, isReal ? call.context().longDecimals().nearestReal(value) : value);
     }
     Operand duration = IntervalValues.duration(value);
     if (duration == null) {
       throw call.application().unsupported("intervals, in place of their EXTRACT(EPOCH FROM …),");
     }
-    return IntervalValues.ofReleased(percentile(call, duration).withType(duration.type()).marked());
+    return IntervalValues.ofReleased(
+        percentile.of(call, duration).withType(duration.type()).marked());
   }
 
-  private static Operand percentile(Call call, Operand value) throws StatementException {
+  private static Operand bySqlite(Call call, Operand value) throws StatementException {
     return call.size() == 2
         ? call.keep(List.of(value, call.argument(1)))
-        : call.result(aggregate(call, call.name(), value.sql() + ", " + call.sql(0)));
+        : call.result(call.aggregate(call.name(), value.sql() + ", " + call.sql(0), null));
   }
 
-  /** Accepts the fractions at which SQLite picks PostgreSQL's row. */
   static Operand discretePercentile(Call call) throws StatementException {
-    if (call.argument(call.size() - 1).literal() instanceof Number fraction
-        && List.of(0.0, 0.5, 1.0).contains(fraction.doubleValue())) {
-      Operand result = percentile(call);
-      return result.type().matches(IntervalTypes.INTERVAL) ? result : result.marked();
-    }
-    throw Refusal.unsupported(
-        "percentile_disc() supports only 0, 0.5 and 1; use percentile_cont(), or select the least"
-            + " value whose cume_dist() reaches the fraction");
+    Operand result = percentile(call, pickerOf(call));
+    return result.type().matches(IntervalTypes.INTERVAL) ? result : result.marked();
   }
 
-  /** Returns a call of another aggregate with this call's DISTINCT, FILTER and OVER. */
-  private static String aggregate(Call call, String name, String arguments)
-      throws StatementException {
-    StringBuilder sql = new StringBuilder(name);
-    sql.append(call.application().options().distinct() ? "(DISTINCT " : "(")
-        .append(arguments)
-        .append(')');
-    for (int i = 0; i < call.clauses().size(); i++) {
-      Form form = call.node().clauses().get(i).form();
-      if (form != Form.SORT_KEY) {
-        sql.append(
-            (form == Form.WINDOW ? " OVER %s" : " FILTER (WHERE %s)")
-                .formatted(call.clauses().get(i).sql()));
+  /** SQLite's own function picks PostgreSQL's row only at the fractions 0, 0.5 and 1. */
+  private static Percentile pickerOf(Call call) throws StatementException {
+    if (call.argument(call.size() - 1).literal() instanceof Number literal) {
+      double fraction = literal.doubleValue();
+      if (fraction == 0 || fraction == 0.5 || fraction == 1) {
+        return OrderedAggregates::bySqlite;
+      } else if (fraction > 0 && fraction < 1 && isSortedNumber(call)) {
+        return (same, value) -> byPosition(same, value, fraction);
       }
     }
-    return sql.toString();
+    throw Refusal.unsupported(
+        "percentile_disc() takes only numbers, WITHIN GROUP, and a literal fraction from 0 to 1;"
+            + " use percentile_cont(), or select the least value whose cume_dist() reaches the"
+            + " fraction");
+  }
+
+  private static boolean isSortedNumber(Call call) throws StatementException {
+    if (call.size() != 1) {
+      return false;
+    }
+    Bound key = call.node().clauses().get(0).operand(0);
+    return (key.type().isNumber() || key.type().isInterval()) && !Operands.isVolatile(key.syntax());
+  }
+
+  /** Picks from the sorted values the first one whose position reaches the fraction. */
+  private static Operand byPosition(Call call, Operand value, double fraction)
+      throws StatementException {
+    String sql = "(" + value.sql() + ")";
+    String sorted = call.aggregate("json_group_array", sql + " ORDER BY " + sql, sql + " NOTNULL");
+    return call.result(
+        "json_extract(%s, '$[' || max(CAST(ceil(%s * %s) AS INTEGER) - 1, 0) || ']')"
+            .formatted(sorted, fraction, call.aggregate("count", sql, null)));
   }
 }

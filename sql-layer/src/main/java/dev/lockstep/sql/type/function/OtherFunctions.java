@@ -1,18 +1,23 @@
 package dev.lockstep.sql.type.function;
 
 import static dev.lockstep.sql.type.function.Overload.takes;
+import static dev.lockstep.sql.type.function.ParameterType.BOOLEAN;
 import static dev.lockstep.sql.type.function.ParameterType.REAL;
 import static dev.lockstep.sql.type.function.SqlFunction.scalar;
 import static dev.lockstep.sql.type.function.TextParameters.STRING;
 import static dev.lockstep.sql.type.function.TextParameters.VALUE;
 import static dev.lockstep.sql.type.function.TextParameters.WHOLE;
 
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.function.SqlFunction.Volatility;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The small sections of the function table. */
 final class OtherFunctions {
@@ -34,6 +39,8 @@ final class OtherFunctions {
               .with(takes(WHOLE).returns(SqlType.BLOB)),
           scalar("unhex(s[, ignored])", "The bytes for hexadecimal digits", "unhex('4869')")
               .with(takes(STRING, STRING).optional(1).returns(SqlType.BLOB)),
+          timeBasedUuid("uuid_generate_v1 uuid_generate_v1mc()", 1),
+          timeBasedUuid("uuidv7 uuid_generate_v7()", 7),
           scalar("zeroblob(n)", "n bytes of zero", "zeroblob(4)")
               .with(takes(WHOLE).returns(SqlType.BLOB)));
 
@@ -44,7 +51,8 @@ final class OtherFunctions {
               .with(takes().returns(SqlType.COUNT)),
           scalar(
                   "current_schema()",
-                  "`public`, or the name from `CREATE SCHEMA`",
+                  "The first existing schema of the [search"
+                      + " path](../guides/SCHEMAS.md#the-search-path)",
                   "current_schema()::text")
               .with(Volatility.STABLE)
               .with(
@@ -52,8 +60,14 @@ final class OtherFunctions {
                       .definedBy(
                           call ->
                               "CAST("
-                                  + Words.string(call.site().catalog().schemaName())
+                                  + schemasOf(call.site().catalog()).findFirst().orElse("NULL")
                                   + " AS TEXT)")),
+          scalar(
+                  "current_schemas(with_implicit)",
+                  "The existing schemas of the search path",
+                  "current_schemas(FALSE)")
+              .with(Volatility.STABLE)
+              .with(takes(BOOLEAN).definedBy(call -> currentSchemas(call.site().catalog()))),
           scalar(
                   "current_setting(name[, missing_ok])",
                   "A setting of the session",
@@ -131,8 +145,38 @@ final class OtherFunctions {
 
   private OtherFunctions() {}
 
+  private static SqlFunction timeBasedUuid(String signature, int version) {
+    String name = signature.substring(0, signature.indexOf(' '));
+    return scalar(
+            signature,
+            "A UUID of version " + version + ", from `now()` and random bits",
+            "length(" + name + "()::text)")
+        .unreserved()
+        .with(Volatility.RANDOM)
+        .nodesOnly()
+        .with(
+            takes()
+                .definedAs("lockstep_uuid_v" + version + "(CURRENT_TIMESTAMP, gen_random_uuid())"));
+  }
+
   private static Operand hex(Call call) throws StatementException {
     call.argument(0).refuseRandomAsInteger();
     return call.keep();
+  }
+
+  /** Returns the schemas of the search path as strings, with the second name of public. */
+  private static Stream<String> schemasOf(Catalog catalog) {
+    return catalog.namespace().path().stream()
+        .map(schema -> Words.string(schema.equals(Schema.PUBLIC) ? catalog.schemaName() : schema));
+  }
+
+  private static String currentSchemas(Catalog catalog) {
+    String array = "CAST(ARRAY[%s] AS TEXT[])";
+    return "CASE ?1 WHEN TRUE THEN %s WHEN FALSE THEN %s END"
+        .formatted(
+            array.formatted(
+                Stream.concat(Stream.of("'pg_catalog'"), schemasOf(catalog))
+                    .collect(Collectors.joining(", "))),
+            array.formatted(schemasOf(catalog).collect(Collectors.joining(", "))));
   }
 }

@@ -185,7 +185,9 @@ public final class Overload implements Meaning {
 
   /** Returns the template to inline, or null if the overload has a lowering of its own. */
   public @Nullable Template definition(Application call) throws StatementException, SQLException {
-    return definition == null ? null : Template.of(definition.of(call));
+    return definition == null
+        ? null
+        : Template.of(HeldOperands.inDefinition(definition.of(call), call));
   }
 
   public @Nullable Synonym synonym() {

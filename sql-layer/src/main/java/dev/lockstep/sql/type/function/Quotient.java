@@ -4,6 +4,7 @@ import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.lower.value.Calculation;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RowRules;
+import dev.lockstep.sql.lower.value.ShortQuotient;
 
 /**
  * The sides of a division of decimals, for the rule that rounds it with integers.
@@ -11,7 +12,7 @@ import dev.lockstep.sql.lower.value.RowRules;
  * <p>PostgreSQL rounds twice: first to at least 17 digits, and then to the wanted places. With a
  * dividend of at most 15 digits, the first rounding cannot reach a tie, so one division is enough.
  */
-record Quotient(Calculation dividend, Calculation divisor) implements Operand.OtherForms {
+record Quotient(Calculation dividend, Calculation divisor) implements ShortQuotient.Division {
   /** Both sides get this many further zeros, so that a dividend of over 15 digits overflows. */
   private static final int GUARD_DIGITS = 4;
 

@@ -36,8 +36,8 @@ final class Rounding {
     if (value.units() == null) {
       return Arithmetic.write(call, whole);
     }
-    return call.context().longDecimals().isLong(operand)
-        ? call.keep(List.of(operand.with(value.ifLong(whole.call()), operand.type())))
+    return operand.isLong()
+        ? Arithmetic.write(call, value.toWhole(step, call.node().type()))
         : call.keep();
   }
 

@@ -10,6 +10,7 @@ import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.Site.Destination;
@@ -99,6 +100,11 @@ final class SequenceFunctions {
 
   private static String serialSequence(Application call) throws StatementException, SQLException {
     String name = SequenceNames.nameIn(call.syntax(), call.site().catalog());
-    return name == null ? "NULL" : Words.string("public." + Sequence.spelled(name));
+    if (name == null) {
+      return "NULL";
+    }
+    QualifiedName sequence = QualifiedName.ofStored(name);
+    return Words.string(
+        Sequence.spelled(sequence.schema()) + "." + Sequence.spelled(sequence.name()));
   }
 }

@@ -17,17 +17,22 @@ import dev.lockstep.sql.type.TypeFamily;
 import dev.lockstep.sql.type.TypeNames;
 import java.util.List;
 
-/** The overloads of CAST, COLLATE, CASE and the logical operators. */
+/** The overloads of CAST, CASE and the logical operators. */
 final class SpecialForms {
   static final List<Overload> ALL =
       List.of(
           Overload.of("CAST", ANY)
               .when(call -> !namesCustomType(call) && isChecked(call))
-              .returns(call -> Casts.cast(call.argument(0), call.syntax().name()))
+              .returns(
+                  call ->
+                      Casts.cast(call.argument(0), call.syntax().name(), WideCasts.targetOf(call)))
               .loweredBy(
                   call ->
                       JsonPath.cast(
-                          call, call.conversions().cast(call.argument(0), call.node().name()))),
+                          call,
+                          call.conversions()
+                              .cast(
+                                  call.argument(0), call.node().name(), WideCasts.targetOf(call)))),
           Overload.of("CAST", ANY)
               .when(SpecialForms::namesCustomType)
               .returns(SpecialForms::customType)
@@ -37,15 +42,14 @@ final class SpecialForms {
               .loweredBy(SpecialForms::castToUnchecked),
           Choices.SEARCHED_CASE,
           Choices.SIMPLE_CASE,
-          Overload.of("COLLATE", ANY)
-              .returns(call -> call.type(0).withCollation(call.syntax().name())),
           Overload.of("CONDITION", ANY)
               .returns(SpecialForms::conditionType)
               .loweredBy(call -> call.conversions().toCondition(call.argument(0))),
           Overload.takes(ANY)
               .variadic()
               .named("AND", "OR", "NOT", "ISNULL", "NOTNULL", "NOT NULL")
-              .returns(SqlType.BOOLEAN),
+              .returns(SqlType.BOOLEAN)
+              .loweredBy(Call::keepExact),
           Overload.takes(ANY.describedAs(SqlType.TEXT))
               .variadic()
               .named("GLOB", "NOT GLOB", "MATCH", "NOT MATCH", "REGEXP", "NOT REGEXP")
@@ -95,6 +99,8 @@ final class SpecialForms {
     return switch (withoutLength(name)) {
       // Applications need these casts to bind strings to such columns, which hold plain texts.
       case "INET", "CIDR", "MACADDR", "XML" -> SqlType.TEXT;
+      // These are the types of an argument of unaccent() and of uuid_in().
+      case "REGDICTIONARY", "CSTRING" -> SqlType.TEXT;
       case "BIT", "VARBIT", "BIT VARYING" ->
           throw Refusal.unsupported("bit strings are not supported; keep flags in a BIGINT");
       case "BLOB" -> SqlType.BLOB;
@@ -112,7 +118,7 @@ final class SpecialForms {
   private static Operand castToUnchecked(Call call) throws StatementException {
     String name = call.node().name();
     return switch (withoutLength(name)) {
-      case "INET", "CIDR", "MACADDR", "XML" ->
+      case "INET", "CIDR", "MACADDR", "XML", "REGDICTIONARY", "CSTRING" ->
           call.marked(call.conversions().toText(call.argument(0)).sql());
       case "JSON", "JSONB" -> call.result("json(" + call.sql(0) + ")");
       case "BLOB" -> call.result("CAST(" + call.sql(0) + " AS " + name + ")");

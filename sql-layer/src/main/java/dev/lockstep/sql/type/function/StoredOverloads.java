@@ -98,13 +98,7 @@ public final class StoredOverloads {
   private List<Candidate> best(List<Candidate> candidates) {
     List<Candidate> left = keep(candidates, (value, type) -> takenIf(converts(value, type)));
     if (left.isEmpty()) {
-      // Keys and sums are often wider here than in PostgreSQL.
-      left =
-          keep(
-              candidates,
-              (value, type) ->
-                  takenIf(
-                      converts(value, type) || (typeOf(value).isInteger() && type.isInteger())));
+      left = keep(candidates, (value, type) -> takenIf(convertsLoosely(value, type)));
     }
     for (int i = 0; i < arguments.size(); i++) {
       if (isDynamic(arguments.get(i)) && typesAt(i, left).size() > 1) {
@@ -199,6 +193,14 @@ public final class StoredOverloads {
 
   private static boolean converts(Typed value, ArgumentType type) {
     return !isKnown(value) || typeOf(value).widensTo(type);
+  }
+
+  /** Keys and sums are often wider here than in PostgreSQL, and a regclass variable is a text. */
+  private static boolean convertsLoosely(Typed value, ArgumentType type) {
+    return converts(value, type)
+        || (typeOf(value).isInteger() && type.isInteger())
+        || (typeOf(value).equals(ArgumentType.TEXT)
+            && type.equals(ArgumentType.of(SqlType.DYNAMIC)));
   }
 
   private static boolean has(Typed value, ArgumentType type) {

@@ -7,6 +7,7 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.RuntimeCheck;
 import dev.lockstep.sql.runtime.compute.ValueRange;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.SqlType.Kind;
 import java.math.BigDecimal;
@@ -45,28 +46,54 @@ final class Sums {
   }
 
   static Operand sum(Call call) throws StatementException {
+    Operand term = call.argument(0);
     Operand plain = plainSum(call);
-    if (!needsLimbs(call)) {
+    Calculation total = exactTotal(call);
+    if (total == null) {
       return plain;
     }
-    Calculation term = Calculation.of(call.argument(0));
-    Calculation total =
-        Limbs.sum(
-            call,
-            call.argument(0).otherForms() instanceof Quotient.Rounded rounded
-                ? rounded.calculation()
-                : term);
-    if (term.type().scale() < 0) {
-      return plain.with(total);
-    } else if (term.units() == null || term.type().scale() > SMALL_SCALE_MAX) {
+    Calculation inUnits = plain.calculation();
+    if (term.type().scale() < 0 || term.is(Kind.INTEGER)) {
+      return (term.isLong() && !isInUpgrade(call) ? Arithmetic.write(call, total) : plain)
+          .with(total);
+    } else if (inUnits == null || term.type().scale() > SMALL_SCALE_MAX || hasWideTerms(call)) {
       return Arithmetic.write(call, total);
     }
-    Calculation inUnits = plain.calculation();
-    if (inUnits == null) {
-      return plain.with(total);
+    return plain.with(new LongDecimals.PlainSum(inUnits)).with(total);
+  }
+
+  /** Returns null if the plain sum will do. */
+  private static @Nullable Calculation exactTotal(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    if (isInUpgrade(call)) {
+      Calculation rounded =
+          term.otherForms() instanceof Quotient.Rounded form
+              ? form.calculation()
+              : Calculation.of(term);
+      return needsLimbs(call) ? Limbs.sum(call, rounded) : null;
     }
-    Calculation ofLimbs = inUnits.repeatable() ? Limbs.withUnits(total) : total;
-    return plain.with(new LongDecimals.PlainSum(inUnits, ofLimbs)).with(total);
+    boolean isExact =
+        call.type().is(Kind.DECIMAL)
+            && LongDecimals.areKeptAt(call.site(), call.node())
+            && (term.isLong() || !term.isQuotient())
+            && !Limbs.fitsOne(Calculation.of(term));
+    return isExact ? new WideSums(call).total() : null;
+  }
+
+  private static boolean isInUpgrade(Call call) {
+    return call.site().dialect().isInUpgrade();
+  }
+
+  /** Whether the units of a term are no help for some of the values that a column may hold. */
+  private static boolean hasWideTerms(Call call) {
+    return call.node()
+        .operand(0)
+        .contains(
+            part ->
+                part.type().isWide()
+                    && !part.is(Form.ARITHMETIC)
+                    && !part.is(Form.SEARCHED_CASE)
+                    && !part.is(Form.SIMPLE_CASE));
   }
 
   private static boolean needsLimbs(Call call) throws StatementException {
@@ -113,16 +140,31 @@ final class Sums {
     Operand term = call.argument(0);
     if (term.is(Kind.REAL)) {
       return RuntimeCheck.within(call.keep(), ValueRange.FINITE);
+    } else if (isAverageExact(call)) {
+      WideSums terms = new WideSums(call);
+      return Arithmetic.write(call, terms.total().apply("/", terms.count()));
     } else if (term.is(Kind.INTEGER)) {
       return call.keep();
     }
-    Operand units = overUnits(call);
+    Operand units = hasWideTerms(call) ? null : overUnits(call);
     if (units == null) {
-      return call.renamed(
-          "lockstep_avg", List.of(call.context().longDecimals().digits(term).withAllDigits()));
+      return call.renamed("lockstep_avg", List.of(term.withAllDigits()));
     }
     Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
     return Arithmetic.write(call, Calculation.of(units).apply("*", unit));
+  }
+
+  /** Whether an average is the quotient of the exact sum and the count. */
+  private static boolean isAverageExact(Call call) throws StatementException {
+    Operand term = call.argument(0);
+    boolean wantsDigits =
+        !call.site().dialect().roundsQuotients()
+            || (term.type().scale() >= 0 && hasWideTerms(call));
+    return wantsDigits
+        && (term.is(Kind.INTEGER) || term.is(Kind.DECIMAL))
+        && !isInUpgrade(call)
+        && LongDecimals.areKeptAt(call.site(), call.node())
+        && !call.keep().isVolatile();
   }
 
   /** Returns the aggregate of its argument's units, such as cents, or null if there are none. */

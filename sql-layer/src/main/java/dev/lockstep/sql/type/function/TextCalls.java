@@ -41,6 +41,22 @@ final class TextCalls {
     return ofText(call, result);
   }
 
+  /** Lowers {@code replace}. SQLite ignores a replacement that is NULL if the old text is empty. */
+  static Operand replace(Call call) throws StatementException {
+    Operand replaced = call.keep(withoutPadding(call.arguments()));
+    Operand replacement = call.argument(2);
+    boolean isRight =
+        replacement.literal() != null
+            || (call.argument(1).literal() instanceof String old && !old.isEmpty());
+    return isRight
+            || call.site().isStored()
+            || !call.site().dialect().isPostgresql()
+            || !replacement.isRepeatable()
+        ? replaced
+        : call.marked(
+            "CASE WHEN (%s) IS NOT NULL THEN %s END".formatted(replacement.sql(), replaced.sql()));
+  }
+
   /** Lowers a call that counts characters, among them the blanks of JSONB's normal form. */
   static Operand measure(Call call) throws StatementException {
     return call.keep(withoutPadding(JsonValues.spaced(call.context(), call.arguments())));

@@ -9,9 +9,11 @@ import static dev.lockstep.sql.type.function.TextParameters.STRING;
 import static dev.lockstep.sql.type.function.TextParameters.VALUE;
 import static dev.lockstep.sql.type.function.TextParameters.WHOLE;
 
+import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.value.Padding;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Detail;
+import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.BytesTypes;
 import dev.lockstep.sql.type.CitextTypes;
 import dev.lockstep.sql.type.SqlType;
@@ -195,7 +197,8 @@ final class TextFunctions {
                   "replace('a pear', name, 'x')")
               .with(
                   TextCalls.unpadded(SqlType.TEXT, STRING, STRING, STRING)
-                      .returns(call -> TextCalls.searching(call, SqlType.TEXT))),
+                      .returns(call -> TextCalls.searching(call, SqlType.TEXT))
+                      .loweredBy(TextCalls::replace)),
           scalar("reverse(s)", "The characters in reverse order", "reverse(name)")
               .notIndexable()
               .with(TextCalls.unpadded(SqlType.TEXT, STRING)),
@@ -227,6 +230,13 @@ final class TextFunctions {
                   "rtrim(name)",
                   "rtrim(name, 'ra')")
               .with(TextCalls.unpadded(SqlType.TEXT, STRING, STRING).optional(1)),
+          scalar(
+                  "similarity(s, other)",
+                  "The share of trigrams that both have, from 0 to 1; `%` tests it, and `<->` is 1"
+                      + " minus it",
+                  "similarity(name, 'pencil')")
+              .unreserved()
+              .inJava(takes(TEXT, TEXT).returns(SqlType.REAL)),
           scalar(
                   "split_part(s, delimiter, n)",
                   "The nth field; from the end if n is negative",
@@ -281,6 +291,14 @@ final class TextFunctions {
                       .when(TextFunctions::trimsByKeywords)
                       .definedBy(TextFunctions::trim),
                   TextCalls.unpadded(SqlType.TEXT, STRING, STRING).optional(1)),
+          scalar(
+                  "unaccent([dictionary, ]s)",
+                  "The text without accents",
+                  "unaccent(name)",
+                  "unaccent('unaccent', name)")
+              .unreserved()
+              .inJava(takes(TEXT).returns(SqlType.TEXT))
+              .with(takes(ParameterType.ANY, TEXT).definedBy(TextFunctions::unaccent)),
           scalar("unicode(s)", "The first code point, or NULL", "unicode(name)")
               .with(takes(STRING).returns(SqlType.INTEGER)),
           scalar("unistr(s)", "Decodes Unicode escapes", "unistr(name || '\\00e4')")
@@ -295,6 +313,16 @@ final class TextFunctions {
               .with(TextCalls.letterCase()));
 
   private TextFunctions() {}
+
+  private static String unaccent(Application call) throws StatementException {
+    Bound dictionary = call.operands().get(0).ungrouped();
+    boolean isCast = dictionary.form() == Form.CAST || dictionary.form() == Form.POSTFIX_CAST;
+    if ((isCast ? dictionary.operand(0) : dictionary).literal() instanceof String name
+        && name.matches("(\\w+\\.)?unaccent")) {
+      return "unaccent(?2)";
+    }
+    throw call.unsupported("another dictionary than 'unaccent'");
+  }
 
   private static String overlay(Application call) throws StatementException {
     call.requireSeparators("PLACING FROM", "PLACING FROM FOR", ", ,", ", , ,");

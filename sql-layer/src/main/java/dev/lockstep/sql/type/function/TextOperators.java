@@ -15,7 +15,9 @@ import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.type.CitextTypes;
 import dev.lockstep.sql.type.SqlType;
+import dev.lockstep.sql.type.SqlType.Kind;
 import dev.lockstep.sql.type.TypeErrors;
+import dev.lockstep.sql.type.Typed;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,6 +43,21 @@ final class TextOperators {
               .optional(1)
               .returns(SqlType.BOOLEAN)
               .loweredBy(call -> call.result("(NOT " + similar(call).sql() + ")")),
+          Overload.of("%", TEXT, TEXT)
+              .when(call -> call.has(TextOperators::isNoNumber))
+              .definedAs(
+                  "(similarity(?1, ?2) >= CAST(coalesce(nullif(current_setting("
+                      + "'pg_trgm.similarity_threshold', TRUE), ''), '0.3') AS DOUBLE PRECISION))"),
+          Overload.of("<->", TEXT, TEXT).definedAs("CAST(1 - similarity(?1, ?2) AS REAL)"),
+          takes(ANY, ANY)
+              .named("<%", "%>", "<<%", "%>>")
+              .returns(
+                  call -> {
+                    throw Refusal.unsupported(
+                        "word similarity with "
+                            + call.name()
+                            + " is not supported; use %, similarity() or ILIKE");
+                  }),
           Overload.of("@@", ANY, ANY)
               .returns(
                   call -> {
@@ -49,6 +66,13 @@ final class TextOperators {
                   }));
 
   private TextOperators() {}
+
+  /** Between parameters and strings of digits, {@code %} remains the remainder. */
+  private static boolean isNoNumber(Typed value) {
+    return value.literal() instanceof String text
+        ? !text.matches("[\\s\\d.eE+-]*")
+        : CitextTypes.isCitext(value) || (value.is(Kind.TEXT) && !value.adapts());
+  }
 
   private static Operand matches(Call call) throws StatementException {
     if (call.argument(1).literal() instanceof String pattern) {

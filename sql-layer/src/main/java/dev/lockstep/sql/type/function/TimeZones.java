@@ -2,6 +2,7 @@ package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.bind.tree.Bound;
 import dev.lockstep.sql.lower.value.IntervalValues;
+import dev.lockstep.sql.lower.value.LocalDay;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.Parameters;
 import dev.lockstep.sql.runtime.compute.CalendarInterval;
@@ -49,10 +50,13 @@ final class TimeZones {
       // Instants are stored in UTC, so only the type changes.
       return call.marked(moment);
     }
-    return call.callOf(
-        call.type().hasZone() ? "lockstep_from_time_zone" : "lockstep_to_time_zone",
-        moment,
-        history);
+    if (call.type().hasZone()) {
+      return call.callOf("lockstep_from_time_zone", moment, history);
+    }
+    Operand local = call.callOf("lockstep_to_time_zone", moment, history);
+    return value.is(Kind.TIMESTAMP) && history.startsWith("'")
+        ? local.with(new LocalDay(value, history.substring(1, history.length() - 1)))
+        : local;
   }
 
   /** Returns SQL for the zone's offsets. */

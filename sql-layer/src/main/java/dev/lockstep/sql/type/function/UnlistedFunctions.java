@@ -33,6 +33,11 @@ final class UnlistedFunctions {
                       .optional(1)
                       .returns(call -> call.size() > 2 ? call.argument(2).type() : SqlType.DYNAMIC)
                       .loweredBy(UnlistedFunctions::cell)),
+          HeldOperands.HOLD,
+          HeldOperands.HELD,
+          HeldOperands.AROUND,
+          internal("lockstep_uuid_v1 lockstep_uuid_v7(time, random)")
+              .with(takes(ANY, ANY).returns(SqlType.UUID)),
           internal("lockstep_in_message(value)")
               .with(takes(ANY).returns(SqlType.TEXT).loweredBy(Concatenations::inMessage)),
           internal("lockstep_setting(name, missing_ok)")
@@ -49,7 +54,15 @@ final class UnlistedFunctions {
           asWritten(
               "lockstep_number lockstep_math lockstep_datetime(operation, ...)", SqlType.DYNAMIC),
           aggregate("lockstep_avg(x)", "").nodesOnly().with(takes(VALUE).returns(SqlType.NUMERIC)),
+          aggregate("lockstep_decimal_sum_agg lockstep_decimal_rounded_sum_agg(x)", "")
+              .nodesOnly()
+              .with(takes(VALUE)),
           aggregate("lockstep_sum(x)", "").nodesOnly().with(takes(VALUE)),
+          // These come with the system tables: see CancelFunction.
+          internal("lockstep_cancel lockstep_terminate(connection_id)")
+              .with(SqlFunction.Volatility.SIDE_EFFECT)
+              .unreserved()
+              .with(takes(VALUE).returns(UnlistedFunctions::cancelType)),
           // Nodes know this name because a log format has it. A call fails.
           asWritten("lockstep_ilike()", SqlType.DYNAMIC),
           // These serve SQLite's operators and virtual tables.
@@ -78,7 +91,8 @@ final class UnlistedFunctions {
 
   /** The value has the stored form of the sample's type already, so nothing converts it. */
   private static Operand cell(Call call) throws StatementException {
-    return call.result("%s(%s, %s)".formatted(PackedRows.CELL, call.sql(0), call.sql(1)));
+    Operand cell = call.result("%s(%s, %s)".formatted(PackedRows.CELL, call.sql(0), call.sql(1)));
+    return call.context().longDecimals().ofStored(cell);
   }
 
   private static SqlType settingType(Application call) throws StatementException {
@@ -89,6 +103,14 @@ final class UnlistedFunctions {
               + " settings; use a default or a trigger");
     }
     return SqlType.TEXT;
+  }
+
+  private static SqlType cancelType(Application call) throws StatementException {
+    if (call.site().destination() != Site.Destination.STATEMENT) {
+      throw Refusal.unsupported(
+          call.name() + "() cannot be part of a definition; call it in a query");
+    }
+    return SqlType.DYNAMIC;
   }
 
   private static SqlType namedType(Application call) {

@@ -1,20 +1,13 @@
 package dev.lockstep.sql.type.function;
 
+import dev.lockstep.sql.lower.value.ZoneRulesText;
 import dev.lockstep.sql.runtime.compute.FunctionFamily;
 import dev.lockstep.sql.runtime.value.CustomType;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.temporal.TemporalAdjusters;
-import java.time.zone.ZoneOffsetTransition;
-import java.time.zone.ZoneOffsetTransitionRule;
-import java.time.zone.ZoneRules;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,7 +59,7 @@ final class ZoneName implements CustomType {
     if (ABBREVIATIONS.containsKey(name)) {
       return Integer.toString(ABBREVIATIONS.get(name) * 3600);
     } else if (REGIONS.containsKey(name)) {
-      return history(ZoneId.of(REGIONS.get(name)).getRules());
+      return ZoneRulesText.of(ZoneId.of(REGIONS.get(name)).getRules());
     } else if (posix.matches()) {
       int minutes =
           Integer.parseInt(posix.group(2)) * 60
@@ -75,34 +68,5 @@ final class ZoneName implements CustomType {
     }
     throw FunctionFamily.invalid(
         "time zone \"" + value + "\" not recognized; use a name such as Europe/Vienna");
-  }
-
-  private static String history(ZoneRules rules) {
-    StringJoiner words = new StringJoiner(" ");
-    words.add(Integer.toString(rules.getOffset(Instant.MIN).getTotalSeconds()));
-    for (ZoneOffsetTransition transition : rules.getTransitions()) {
-      words.add(transition.toEpochSecond() + "," + transition.getOffsetAfter().getTotalSeconds());
-    }
-    rules.getTransitionRules().forEach(rule -> words.add(yearly(rule)));
-    return words.toString();
-  }
-
-  private static String yearly(ZoneOffsetTransitionRule rule) {
-    int indicator = rule.getDayOfMonthIndicator();
-    // A negative indicator ends a week that is counted from the end of the month.
-    int day = indicator > 0 ? indicator : rule.getMonth().maxLength() + indicator - 5;
-    LocalDate sample =
-        LocalDate.of(2000, rule.getMonth(), day)
-            .with(TemporalAdjusters.nextOrSame(rule.getDayOfWeek()));
-    long time =
-        rule.createTransition(sample.getYear()).toEpochSecond()
-            - sample.atStartOfDay().toEpochSecond(ZoneOffset.UTC);
-    return "%s,%s,%s,%s,%s"
-        .formatted(
-            rule.getMonth().getValue(),
-            day,
-            rule.getDayOfWeek().getValue(),
-            time,
-            rule.getOffsetAfter().getTotalSeconds());
   }
 }

@@ -3,12 +3,18 @@ package dev.lockstep.sql.ddl.hint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.inverted.InvertedIndex;
+import dev.lockstep.sql.runtime.inverted.TermKind;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,11 +70,33 @@ final class HintsTest {
             StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo(state));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, (`a`) WHERE 0 = 1", "false, lockstep_gin"})
+  void ginIndexStaysEmptyUntilAllMembersCanKeepIt(boolean isInUpgrade, String keys)
+      throws Exception {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE t (a, b)");
+      ClientOptions options = ClientOptions.of(ClientDialect.POSTGRESQL.inUpgrade(isInUpgrade));
+      String key = new InvertedIndex.Key(TermKind.JSONB, "a").declared();
+      AnalyzedStatement declaration =
+          AnalyzedStatement.ofDefinition("CREATE INDEX i ON t (" + key + ") WHERE 0 = 1");
+
+      Hints hints =
+          Hints.of(
+              "CREATE INDEX i ON t USING gin (a)",
+              new SchemaReader().catalog(connection, options),
+              definition -> List.of(declaration));
+
+      assertThat(hints.remainder()).contains(keys);
+    }
+  }
+
   private static Hints hintsOf(String sql) throws StatementException, SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (a, b)");
-      return Hints.of(sql, SchemaReader.catalogOf(connection));
+      return Hints.of(sql, SchemaReader.catalogOf(connection), definition -> List.of());
     }
   }
 }

@@ -78,7 +78,6 @@ final class DefinitionPlannerTest {
           CREATE TEMP SEQUENCE s                                              | temporary
           CREATE OR REPLACE VIEW IF NOT EXISTS v AS SELECT 1                  | OR REPLACE
           CREATE TRIGGER r AFTER DELETE ON p BEGIN TRUNCATE t; END            | TRUNCATE
-          ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (a)                     | NULLS NOT DISTINCT
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
           ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
           ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE

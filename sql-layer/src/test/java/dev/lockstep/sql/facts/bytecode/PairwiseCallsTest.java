@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which writes may hang in one operation of SQLite's machine. */
+/** Which writes may spend a long time in a single operation of SQLite's virtual machine. */
 final class PairwiseCallsTest {
   private static final String LONG = "x".repeat(20_000);
 

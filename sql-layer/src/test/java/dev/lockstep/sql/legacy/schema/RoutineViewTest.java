@@ -7,6 +7,8 @@ import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RoutineViewTest {
   /** Databases hold this text, and replicas and the console read it, so it must not change. */
@@ -44,5 +46,61 @@ final class RoutineViewTest {
     assertThat(FormatGate.newFeatureIn(further.sql(), 4)).isEqualTo("an overloaded routine");
     assertThat(FormatGate.newFeatureIn(further.sql(), 5)).isNull();
     assertThat(RoutineView.parse(further.sql())).isEqualTo(further);
+  }
+
+  @Test
+  void furtherKindsOfTriggersNeedFormat6() {
+    String row = "CREATE TRIGGER x AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION f()";
+    String function =
+        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN EXECUTE q; RETURN NEW;"
+            + " END'";
+
+    assertThat(newFeatureOf("lockstep_trigger_1_t_x", row)).isNull();
+    for (String further :
+        List.of(
+            row.replace("ROW", "STATEMENT"),
+            row.replace("AFTER", "INSTEAD OF"),
+            row.replace("CREATE", "CREATE CONSTRAINT"))) {
+      assertThat(newFeatureOf("lockstep_trigger_1_t_x", further)).isEqualTo("this kind of trigger");
+    }
+    assertThat(newFeatureOf("lockstep_routine_f", function)).startsWith("EXECUTE");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DECLARE c CURSOR FOR SELECT 1; BEGIN NULL; END",
+        "BEGIN DECLARE c refcursor; BEGIN NULL; END; END",
+        "BEGIN IF true THEN TRUNCATE t; END IF; END",
+        "BEGIN NULL; EXCEPTION WHEN others THEN CREATE TABLE t (n int); END",
+        "BEGIN LOCK t; END",
+        "BEGIN SET LOCAL app.tenant = 1; END",
+        "BEGIN REFRESH MATERIALIZED VIEW m; END",
+        "DECLARE r record; BEGIN FOR r IN EXECUTE q LOOP NULL; END LOOP; END",
+        "BEGIN RETURN QUERY EXECUTE q; END"
+      })
+  void routineThatFormat5CannotParseNeedsFormat6(String body) {
+    assertThat(newFeatureOfBody(body)).startsWith("a routine with DDL");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "BEGIN EXECUTE q; END",
+        "BEGIN RETURN QUERY (SELECT 1); return query select 2; END",
+        "DECLARE r record; BEGIN FOR r IN SELECT 1 LOOP delete from t; CALL p(); END LOOP; END"
+      })
+  void routineThatFormat5CanParseNeedsNoNewerFormat(String body) {
+    assertThat(newFeatureOfBody(body)).isNull();
+  }
+
+  private static String newFeatureOfBody(String body) {
+    return newFeatureOf(
+        "lockstep_routine_f",
+        "CREATE FUNCTION f(q text) RETURNS SETOF int LANGUAGE plpgsql AS $$ " + body + " $$");
+  }
+
+  private static String newFeatureOf(String view, String definition) {
+    return FormatGate.newFeatureIn(new RoutineView(view, definition, null, true).sql(), 5);
   }
 }

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ final class SchemaReaderTest {
     everyKind();
     execute("CREATE TABLE later (code TEXT UNIQUE)", "CREATE INDEX by_code ON later (code)");
 
-    assertThat(reader.readAdded(connection, stored -> null).objects())
+    assertThat(reader.readAdded(connection, Map.of(), stored -> null).objects())
         .extracting(object -> object.kind() + object.definition())
         .isEqualTo(
             new SchemaReader()

@@ -2,13 +2,18 @@ package dev.lockstep.sql.pipeline.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.value.ClockValue;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,10 +84,50 @@ final class ClocksTest {
         .endsWith(":10");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          10.120045; now();                     1970-01-01 00:00:10.120045
+          10.120000; now();                     1970-01-01 00:00:10.120
+          10.000045; now();                     1970-01-01 00:00:10
+          10.120450; now()::text;               1970-01-01 00:00:10.12045+00
+          10.120045; localtime;                 00:00:10.120045
+          10.120045; current_timestamp(3);      1970-01-01 00:00:10.120
+          10.120045; now() + INTERVAL '1 day';  1970-01-02 00:00:10.120045
+          10.120045; datetime('now', 'subsec'); 1970-01-01 00:00:10.120
+          """)
+  void clockOfTheDialectHasMicroseconds(BigDecimal seconds, String expression, String expected)
+      throws Exception {
+    assertThat(inDialect(seconds, "SELECT " + expression)).isEqualTo(expected);
+  }
+
+  @Test
+  void databaseWithADefaultInMillisecondsKeepsThem() throws Exception {
+    writer.execute(
+        "CREATE TABLE t (a TIMESTAMPTZ DEFAULT (replace(datetime('now', 'subsec'), '.000', '')))");
+
+    assertThat(
+            inDialect(
+                new BigDecimal("10.120045"), "INSERT INTO t DEFAULT VALUES RETURNING a = now()"))
+        .isEqualTo("1");
+  }
+
+  private String inDialect(BigDecimal seconds, String sql) throws Exception {
+    Instant time = Instant.ofEpochSecond(0, seconds.movePointRight(9).longValueExact());
+    return at(ClockValue.of(time.toEpochMilli(), time), sql, ClientDialect.POSTGRESQL);
+  }
+
   private String at(long millis, String sql) throws Exception {
+    return at(millis, sql, ClientDialect.LOCKSTEP);
+  }
+
+  private String at(long clock, String sql, ClientDialect dialect) throws Exception {
     StandardTranslator translator =
-        new StandardTranslator(SchemaReader.catalogOf(writer.connection()));
-    writer.beginStatement(millis, 0, 0);
+        new StandardTranslator(
+            new SchemaReader().catalog(writer.connection(), ClientOptions.of(dialect)));
+    writer.beginStatement(clock, 0, 0);
     try (ResultSet row =
         writer
             .prepare(translator.translate(ParsedStatement.of(sql, Dialect.EXTENDED)).sql())

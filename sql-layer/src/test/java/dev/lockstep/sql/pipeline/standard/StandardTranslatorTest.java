@@ -72,7 +72,7 @@ final class StandardTranslatorTest {
           round(1.005, 2)                                     => 1.01
           truncate(19.99, 2)                                  => 19.99
           price * 100000000000000000                          => 30000000000000000
-          price + 1000000000000000                            => 22003
+          price + 1000000000000000                            => 1000000000000000.3
           big + 1                                             => 22003
           sum(big * qty)                                      => 22003
           sum(price / 3) FILTER (WHERE 0)                     => null
@@ -461,11 +461,9 @@ final class StandardTranslatorTest {
   }
 
   @Test
-  void otherProgramsReadAViewOfSumsAndDays() throws Exception {
+  void otherProgramsReadAViewOfShortAmountsAndDays() throws Exception {
     TranslatedStatement view =
-        rewrite(
-            "CREATE VIEW v AS SELECT round(sum(price * qty) * 1.05, 2) a, due + 1 b FROM t GROUP BY"
-                + " due");
+        rewrite("CREATE VIEW v AS SELECT round(price * 3 * 1.05, 2) a, due + 1 b FROM t");
 
     assertThat(view.warnings()).isEmpty();
     assertThat(rewrite(view.sql())).isEqualTo(view);

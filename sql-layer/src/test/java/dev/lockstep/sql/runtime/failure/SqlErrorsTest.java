@@ -133,7 +133,8 @@ final class SqlErrorsTest {
         interrupter.interrupt();
         interrupter.join();
       }
-      // It is usable again: what the interrupt finalized is prepared anew.
+      // The reader is usable again: it prepares anew the statements that the interrupt has
+      // finalized.
       reader.resume();
       reader.begin();
       assertThat(reader.prepare("SELECT 1").executeQuery().next()).isTrue();

@@ -74,7 +74,10 @@ final class FunctionFormatsTest {
         .hasMessageContaining("first log format");
   }
 
-  /** What sqlite-jdbc registers says that its texts are UTF-16; SQLite's own are UTF-8. */
+  /**
+   * Returns the functions that sqlite-jdbc has registered. They declare UTF-16, and SQLite's own
+   * UTF-8.
+   */
   private static List<String> javaFunctionsOf(SqliteWriter writer) throws SQLException {
     List<String> signatures = new ArrayList<>();
     try (Statement statement = writer.connection().createStatement();

@@ -33,7 +33,7 @@ final class FunctionTableTest {
   private static final String LIST =
       "SELECT DISTINCT name || ' ' || narg FROM pragma_function_list";
 
-  /** What sqlite-jdbc registers says that its texts are UTF-16; all others are UTF-8. */
+  /** The functions that sqlite-jdbc registers declare UTF-16; all others declare UTF-8. */
   private static final String REPLACED =
       "SELECT DISTINCT name || ' ' || narg FROM pragma_function_list WHERE enc <> 'utf8'";
 
@@ -65,7 +65,7 @@ final class FunctionTableTest {
       return name + " " + arguments;
     }
 
-    /** A call, with a column of a full-text table where only that can be the argument. */
+    /** Returns a call of the function, on a full-text table if the function requires one. */
     String call() {
       int count = Math.max(0, arguments);
       if (name.equals("optimize")) {
@@ -128,7 +128,8 @@ final class FunctionTableTest {
           .hasSameElementsAs(expected);
     }
 
-    // On the writer, two of the session are SQLite's own; and what is the node's fails.
+    // The writer keeps SQLite's own changes() and last_insert_rowid(), and replaces the functions
+    // that differ between nodes by ones that fail.
     expected.removeAll(Set.of("changes 0", "last_insert_rowid 0"));
     for (Row row : table()) {
       RefusedFunction refused = refused(row);
@@ -225,7 +226,7 @@ final class FunctionTableTest {
   void hasAllModules() throws Exception {
     try (Connection plain = Connections.memory();
         Statement statement = plain.createStatement()) {
-      // Some are only there once they were used.
+      // SQLite lists some modules only after their first use.
       for (String table : List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree")) {
         statement.execute("SELECT 1 FROM " + table + "('[]')");
       }

@@ -23,7 +23,7 @@ final class JavaFunctionTest {
     }
   }
 
-  /** Of all their values, errors alone are copied several times over. */
+  /** An error message is copied several times, so a huge argument in it must be cut short. */
   @Test
   void whatNobodyReadsIsNotPutIntoErrors() throws Exception {
     try (SqliteWriter writer = SqliteWriter.open(directory.resolve("data.db"))) {

@@ -76,7 +76,7 @@ final class LockFunctionTest {
         .hasMessageContaining("by a SELECT that does nothing else");
   }
 
-  /** All replicas compare what it answers. */
+  /** All replicas compare the result of such a SELECT, so it must not differ between nodes. */
   @Test
   void aSelectThatLocksCannotTellOfANode() {
     assertThatThrownBy(

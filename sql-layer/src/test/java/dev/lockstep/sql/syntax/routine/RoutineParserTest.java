@@ -84,14 +84,7 @@ final class RoutineParserTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "FOR r IN EXECUTE q LOOP END LOOP, EXECUTE",
-    "COMMIT, COMMIT",
-    "OPEN c, cursors",
-    "DECLARE c CURSOR FOR SELECT 1; BEGIN END, cursors",
-    "DROP TABLE t, DROP",
-    "a[1][2] := 1, nested"
-  })
+  @CsvSource({"COMMIT, COMMIT", "NOTIFY a, CREATE FEED", "a[1][2] := 1, nested"})
   void refusalNamesFeatureRoutineAndLine(String statement, String feature) {
     assertThatThrownBy(
             () ->

@@ -18,10 +18,10 @@ import org.sqlite.ProgressHandler;
 public record SimulatedReplica(
     Replica replica, StatementAnalyzer analyzer, TransactionRegistry transactions)
     implements AutoCloseable {
-  /** Of SQLite's virtual machine, between two moments at which others may do something. */
+  /** The number of operations of SQLite's virtual machine after which other work may interleave. */
   private static final int OPERATIONS = 7;
 
-  /** Has something happen later. */
+  /** Schedules a task for a later time. */
   public interface Later extends Alarm {
     @Override
     default void close() {}

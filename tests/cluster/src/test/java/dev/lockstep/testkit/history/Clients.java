@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Threads that use a cluster until it is enough, and count what they have done. {@link #close} ends
- * them.
+ * Threads that use a cluster until they are told to stop, and count their operations. {@link
+ * #close} ends them.
  */
 public final class Clients implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -57,8 +57,8 @@ public final class Clients implements AutoCloseable {
   }
 
   /**
-   * How an exception leaves what was going on. At READ COMMITTED, transactions wait for each
-   * other's rows, so a deadlock is a conflict too.
+   * Returns the outcome of the operation that threw this exception. At READ COMMITTED, transactions
+   * wait for each other's rows, so a deadlock is a conflict too.
    */
   ListTransaction.Outcome outcomeOf(SQLException e, ClientProfile profile) {
     String state = String.valueOf(e.getSQLState());
@@ -77,7 +77,7 @@ public final class Clients implements AutoCloseable {
     return done.get();
   }
 
-  /** Ends the clients; what one of them threw is thrown. */
+  /** Ends the clients, and fails if one of them has thrown an exception. */
   public void finish() throws InterruptedException {
     enough.set(true);
     for (Future<?> client : running) {
@@ -94,7 +94,7 @@ public final class Clients implements AutoCloseable {
     return List.copyOf(unexpected);
   }
 
-  /** No application sees anything but a conflict, whatever happens to the nodes. */
+  /** Asserts that no client has seen an exception other than a conflict. */
   void assertNothingUnexpected() {
     assertThat(unexpected).as("exceptions other than conflicts").isEmpty();
   }

@@ -60,7 +60,7 @@ public final class ListAppendChecker {
     this.history = history;
   }
 
-  /** All that is wrong with a history; empty if nothing is. */
+  /** Returns the anomalies of a history; empty if there are none. */
   public static List<Anomaly> check(List<ListTransaction> history) {
     ListAppendChecker checker = new ListAppendChecker(history);
     checker.collect();
@@ -104,7 +104,7 @@ public final class ListAppendChecker {
 
   private void checkReads() {
     for (ListTransaction transaction : history) {
-      // What was rolled back had seen a state too, but perhaps one that it was rolled back for.
+      // Skip rolled-back transactions: a stale read may be the reason for the rollback.
       if (transaction.outcome() == Outcome.COMMITTED) {
         checkReadsOf(transaction);
       }
@@ -179,7 +179,7 @@ public final class ListAppendChecker {
     }
   }
 
-  /** What was acknowledged is there: the last reads show it. */
+  /** Checks that the final reads show every acknowledged append. */
   private void checkAppends() {
     for (ListTransaction transaction : history) {
       if (transaction.outcome() != Outcome.COMMITTED) {
@@ -238,7 +238,7 @@ public final class ListAppendChecker {
 
   private void connect(int reader, int node, Micro.Read read) {
     List<Integer> all = versions.get(read.key());
-    // Its own appends are at the end of what it sees; before them is what others wrote.
+    // The reader's own appends are at the end of the list; the values before them are from others.
     int length = read.values().size();
     while (length > 0 && writer(read.key(), read.values().get(length - 1)) == reader) {
       length--;

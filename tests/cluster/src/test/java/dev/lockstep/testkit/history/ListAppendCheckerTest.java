@@ -18,7 +18,7 @@ final class ListAppendCheckerTest {
   /** The promise to the transactions that are added next. */
   private Promise promise = Promise.SERIALIZABLE;
 
-  /** All at the same time, so that only what they saw orders them. */
+  /** Adds a transaction that overlaps all others in time, so that only their reads order them. */
   private void together(Micro... steps) {
     add(0, 1_000, Outcome.COMMITTED, steps);
   }

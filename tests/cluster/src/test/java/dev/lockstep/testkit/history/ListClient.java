@@ -196,13 +196,13 @@ public final class ListClient implements Clients.Client {
 
   private void append(int key, List<Micro> steps, boolean inTransaction) throws SQLException {
     if (inTransaction && random.nextInt(8) == 0) {
-      // Not in the history: whoever sees it sees something that nobody appended.
+      // This append is rolled back and not recorded, so a read that shows it is an anomaly.
       Savepoint savepoint = connection.setSavepoint();
       append(key, lists.lastValue.incrementAndGet());
       connection.rollback(savepoint);
     }
     Append step = new Append(key, lists.lastValue.incrementAndGet());
-    // Before it is done: if there is no answer, it may be done.
+    // Record the append first, because it may take effect even if there is no answer.
     steps.add(step);
     append(step.key(), step.value());
   }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands, the metrics and the health checks see the trouble of a further database. */
+/** The commands, the metrics and the health checks see the trouble of an additional database. */
 @Tag("slow")
 final class ClusterHealthIT {
   private final HttpClient http = HttpClient.newHttpClient();

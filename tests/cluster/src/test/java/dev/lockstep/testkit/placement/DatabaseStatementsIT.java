@@ -66,6 +66,10 @@ final class DatabaseStatementsIT {
           55000 | CREATE DATABASE a UPLOAD 'n1/0123'
           0AL01 | CREATE DATABASE a TEMPLATE billing
           0AL01 | CREATE DATABASE a LC_COLLATE 'de_DE'
+          22023 | CREATE DATABASE a LOCALE_PROVIDER icu
+          22023 | CREATE DATABASE a LOCALE_PROVIDER icu ICU_LOCALE 'klingon'
+          22023 | CREATE DATABASE a LOCALE_PROVIDER icu ICU_LOCALE 'de' sql_mode = sqlite
+          42P17 | CREATE DATABASE a ICU_LOCALE 'de'
           25001 | CREATE DATABASE a; SELECT 1
           0AL01 | ALTER DATABASE billing RENAME TO a
           3D000 | ALTER DATABASE a SET NODES (n1)
@@ -94,6 +98,16 @@ final class DatabaseStatementsIT {
   void inheritsTheSqlMode() throws Exception {
     assertThat(run(in(first, "plain"), "SELECT 1 / 0")).containsOnlyNulls();
     assertFails("22012", () -> run(billing, "SELECT 1 / 0"));
+  }
+
+  @Test
+  void localeOfIcuOrdersTheTexts() throws Exception {
+    run(first, "CREATE DATABASE sweden LOCALE_PROVIDER icu ICU_LOCALE 'sv' LOCALE 'sv_SE.UTF-8'");
+    String sorted = "SELECT column1 FROM (VALUES ('ö'), ('Z'), ('a')) AS v ORDER BY 1";
+
+    assertThat(run(in(first, "sweden"), sorted)).containsExactly("a", "Z", "ö");
+    assertThat(run(billing, sorted)).containsExactly("Z", "a", "ö");
+    run(first, "DROP DATABASE sweden");
   }
 
   @Test

@@ -83,7 +83,7 @@ final class ReplicaClient {
     if (chance.with(0.03)) {
       return new ClientOperation(Type.CLOSE, session, 0, now());
     }
-    // An application may leave out numbers.
+    // A client may skip sequence numbers.
     sequence += chance.with(0.1) ? chance.between(2, 5) : 1;
     return switch (chance.below(7)) {
       case 0, 1 -> insert();
@@ -205,7 +205,10 @@ final class ReplicaClient {
                 : "INSERT OR ROLLBACK INTO counter VALUES (1, 5)");
   }
 
-  /** Asks a member that believes it leads; later again, if there is none or no answer. */
+  /**
+   * Sends the operation to a member that believes it leads. Retries later if there is none, or no
+   * answer.
+   */
   private void ask(ClientOperation operation) {
     List<String> leaders = group.leaders();
     if (leaders.isEmpty()) {
@@ -280,7 +283,7 @@ final class ReplicaClient {
     public void applied(long index, CommandResult result) {
       end();
       over = true;
-      // The replica only logs what whoever proposed throws.
+      // The replica would only log an exception from this callback, so the guard catches it.
       group.guard(() -> answered(operation, result));
     }
 
@@ -300,7 +303,7 @@ final class ReplicaClient {
       ended = true;
     }
 
-    /** There is no answer, or none that says what happened. */
+    /** Gives up a request that got no answer, or none that tells its outcome. */
     void over() {
       if (over) {
         return;

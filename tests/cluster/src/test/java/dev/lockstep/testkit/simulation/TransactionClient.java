@@ -220,7 +220,7 @@ final class TransactionClient {
       }
     }
 
-    /** The same command under the same number until there is an answer: applied once. */
+    /** Sends one command under one sequence number until it is answered, so it is applied once. */
     private void autocommit() {
       propose(
           clock ->
@@ -402,7 +402,7 @@ final class TransactionClient {
     private void lost(TransactionLostException e) {
       provisional = null;
       if (!e.sqlState().equals("40001")) {
-        // This node has lost it, not the transaction itself.
+        // Only this node has lost the transaction, so the client can resume it at another.
         group.simulation.after(
             chance.between(1_000, 50_000), "client " + number + " goes elsewhere", this::ifCurrent);
       } else {
@@ -412,7 +412,7 @@ final class TransactionClient {
 
     private void conflicted() {
       if (commitSent) {
-        // The commit may have been applied after all, and be what has changed.
+        // The commit may have been applied after all, and itself have caused the conflict.
         mustDecide = true;
         decide();
       } else {
@@ -540,7 +540,9 @@ final class TransactionClient {
           });
     }
 
-    /** What became of the commit, at a leader that has applied what earlier ones committed. */
+    /**
+     * Asks for the commit's outcome, at a leader that has applied what earlier leaders committed.
+     */
     private void ask() {
       List<String> leaders = group.leaders();
       if (leaders.isEmpty() || mustDecide) {
@@ -590,7 +592,10 @@ final class TransactionClient {
       }
     }
 
-    /** A command of the same number that cannot succeed: its answer is the commit's, or final. */
+    /**
+     * Proposes a fence: a command with the commit's sequence number that cannot succeed. If the
+     * commit was applied, its result comes back. Otherwise it can never be applied.
+     */
     private void decide() {
       fenced++;
       propose(

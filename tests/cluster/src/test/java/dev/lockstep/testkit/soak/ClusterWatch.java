@@ -25,7 +25,7 @@ final class ClusterWatch {
     awaitCatchingUp(ProcessCluster.DATABASE, cluster.nodes());
   }
 
-  /** Waits until only these nodes have a further database, vote in it, and have caught up. */
+  /** Waits until only these nodes have an additional database, vote in it, and have caught up. */
   void awaitCopies(String database, List<String> nodes) {
     Soak.await("the copies of " + database + " on " + nodes, () -> isOn(database, nodes));
     awaitCatchingUp(database, nodes);

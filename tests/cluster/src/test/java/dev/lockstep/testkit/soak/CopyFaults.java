@@ -39,7 +39,7 @@ final class CopyFaults {
     this.random = random;
   }
 
-  /** Aims each fault at a further database and at the first in turn. Returns a description. */
+  /** Aims each fault at an additional database and at the first in turn. Returns a description. */
   String injectAndHeal(Fault fault, Nemesis.Outage outage)
       throws IOException, InterruptedException, SQLException {
     boolean first = turns.merge(fault, 1, Integer::sum) % 2 == 0;

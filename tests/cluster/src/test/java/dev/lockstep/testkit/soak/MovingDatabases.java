@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two further databases, one in each SQL mode, that swap their nodes. The {@link
+ * Two additional databases, one in each SQL mode, that swap their nodes. The {@link
  * SoakCluster#SURVIVOR} always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {

@@ -78,7 +78,8 @@ final class Nemesis {
       return copyFaults.injectAndHeal(fault, outage);
     }
     if (fault != Fault.RETURN_VOLUME_EARLY) {
-      // That volume needs a copy of the database that the survivor lacks, so nothing may move.
+      // RETURN_VOLUME_EARLY needs a copy of the database that the survivor lacks, so it allows no
+      // move.
       databases.beginSwap(random);
     }
     List<String> ids = processes.nodes();

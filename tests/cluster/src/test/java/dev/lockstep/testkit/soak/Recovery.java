@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Recovers a further database by the manual, from a copy that lacks acknowledged writes:
+ * Recovers an additional database by the manual, from a copy that lacks acknowledged writes:
  *
  * <ol>
  *   <li>The chosen node is killed, and the other two go on acknowledging writes.

@@ -105,7 +105,16 @@ final class MetaDataListing {
     text.append("types:\n");
     try (ResultSet types = meta.getTypeInfo()) {
       Set<String> wanted =
-          Set.of("bool", "int4", "bigserial", "numeric", "varchar", "timestamptz", "uuid", "_text");
+          Set.of(
+              "bool",
+              "int4",
+              "bigserial",
+              "numeric",
+              "varchar",
+              "timestamptz",
+              "uuid",
+              "int4range",
+              "_text");
       while (types.next()) {
         if (wanted.contains(types.getString("TYPE_NAME"))) {
           addRow(types);

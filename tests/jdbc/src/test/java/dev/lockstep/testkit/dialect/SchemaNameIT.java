@@ -86,7 +86,7 @@ final class SchemaNameIT {
 
       sql.execute("CREATE SCHEMA IF NOT EXISTS stock");
       fails("42P06", "exists", () -> sql.execute("CREATE SCHEMA stock"));
-      fails("0AL01", "CREATE DATABASE", () -> sql.execute("CREATE SCHEMA audit"));
+      fails("0AL01", "realSchemas=true", () -> sql.execute("CREATE SCHEMA audit"));
       fails("2BP01", "still has", () -> sql.execute("DROP SCHEMA stock"));
       fails("0AL01", "by name", () -> sql.execute("DROP SCHEMA IF EXISTS stock CASCADE"));
       fails("3F000", "audit", () -> sql.execute("DROP SCHEMA audit"));

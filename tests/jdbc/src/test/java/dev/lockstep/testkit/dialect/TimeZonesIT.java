@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.dialect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
@@ -191,6 +192,48 @@ final class TimeZonesIT {
 
     assertThat(values(plain, "SELECT concat_ws(', ', at, ends, day) FROM shift"))
         .containsExactly("2026-01-31 20:00:00, 2026-02-01 04:00:00, 2026-02-01");
+  }
+
+  @Test
+  void definitionOfAnUnknownZoneIsNotTranslatedAgain() throws SQLException {
+    execute(
+        tokyo,
+        "CREATE TABLE zoned_index (seat INT, at TIMESTAMPTZ)",
+        "CREATE UNIQUE INDEX ON zoned_index (seat) WHERE at > '2026-07-01 12:00'",
+        "CREATE TABLE zoned_literal (at TIMESTAMPTZ CHECK (at > '2026-07-01 12:00'))",
+        "CREATE TABLE zoned_call (at TIMESTAMPTZ CHECK (extract(hour FROM at) < 12))");
+    try (Connection berlin = sessionIn("Europe/Berlin")) {
+      for (String table : List.of("zoned_index", "zoned_literal", "zoned_call")) {
+        for (String change :
+            List.of(
+                "ALTER TABLE %s ALTER at TYPE TIMESTAMPTZ(3)".formatted(table),
+                "CREATE TABLE %1$s_copy (LIKE %1$s INCLUDING ALL)".formatted(table))) {
+          for (Connection other : List.of(plain, utc, berlin)) {
+            assertThatThrownBy(() -> execute(other, change), change)
+                .hasMessageContaining("another time zone");
+          }
+          execute(tokyo, change);
+        }
+      }
+    }
+  }
+
+  @Test
+  void definitionsWithoutTheDialectKeepUtc() throws SQLException {
+    execute(
+        plain,
+        "CREATE TABLE early (at TIMESTAMPTZ CHECK (extract(hour FROM at) < 12), late BOOLEAN"
+            + " GENERATED ALWAYS AS (at > '2026-07-01 12:00') STORED)");
+    execute(
+        tokyo,
+        "ALTER TABLE early ALTER at TYPE TIMESTAMPTZ(3)",
+        "CREATE TABLE early_copy (LIKE early INCLUDING CONSTRAINTS)",
+        "INSERT INTO early (at) VALUES ('2026-07-01 11:00Z')",
+        "INSERT INTO early_copy (at) VALUES ('2026-07-01 11:00Z')");
+
+    assertThat(values(tokyo, "SELECT count(*) FROM early WHERE NOT late")).containsExactly("1");
+    assertThatThrownBy(() -> execute(tokyo, "CREATE TABLE moved (LIKE early INCLUDING ALL)"))
+        .hasMessageContaining("SET TIME ZONE 'UTC'");
   }
 
   private static void execute(Connection connection, String... statements) throws SQLException {

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * transaction that ends in 40001 may have lost its locks before.
  */
 final class GeneratedTransaction {
-  /** Longer than a revocable lock outlasts. */
+  /** Long enough for an idle transaction to lose its revocable locks. */
   private static final int LONG_PAUSE_MILLIS = 1_200;
 
   private static final int SHORT_PAUSE_MILLIS_MAX = 70;

@@ -20,7 +20,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What transactions, pools and failovers do to settings and advisory locks. */
@@ -309,10 +313,10 @@ final class SessionIT {
         "SELECT CASE WHEN false THEN pg_try_advisory_lock(1) END",
         "SELECT pg_advisory_lock_shared(1)",
         "DO $$ BEGIN PERFORM pg_advisory_xact_lock(1); END $$",
-        "DO $$ BEGIN PERFORM set_config('app.user', 'x', true); END $$",
-        "DO $$ BEGIN SET LOCAL app.user = 'x'; END $$",
-        "DO $$ BEGIN SET LOCAL timezone = 'UTC'; END $$",
-        "DO $$ BEGIN RESET app.user; END $$"
+        "DO $$ BEGIN PERFORM set_config('app.user', 'x', false); END $$",
+        "DO $$ BEGIN SET app.user = 'x'; END $$",
+        "DO $$ BEGIN SET timezone = 'Asia/Kathmandu'; END $$",
+        "DO $$ BEGIN RESET timezone; END $$"
       })
   void changeThatCannotBeHonouredIsRefused(String sql) throws SQLException {
     assertThat(outcome(connect(POSTGRESQL), sql)).isEqualTo("0AL01");
@@ -380,8 +384,69 @@ final class SessionIT {
     assertThat(isFree("2")).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"postgresql, 2", "postgresql15, 3", "postgresql&autosave=always, 2"})
+  void cycleOfAdvisoryLocksRollsBackOneTransaction(String dialect, int size) throws Exception {
+    List<Callable<String>> cycle = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      Connection connection = begin("&dialect=" + dialect);
+      run(connection, "SELECT pg_advisory_xact_lock(" + i + ")");
+      run(connection, BOOK);
+      String next = "SELECT pg_advisory_xact_lock(" + (i + 1) % size + ")";
+      cycle.add(
+          () -> {
+            String locked = outcome(connection, next);
+            // Even a commit must keep nothing of the victim.
+            outcome(connection, "commit");
+            return locked;
+          });
+    }
+
+    List<String> outcomes = new ArrayList<>();
+    for (Future<String> each : threads.invokeAll(cycle)) {
+      outcomes.add(each.get());
+    }
+
+    assertThat(outcomes).containsOnly("", "40P01").containsOnlyOnce("40P01");
+    assertThat(run(other, CHECK)).isEqualTo(String.valueOf(size - 1));
+    assertThat(isFree("0")).isTrue();
+  }
+
   @Test
-  void deadlockEndsWithTheTurnTimeout() throws SQLException {
+  void victimOfADeadlockKeepsTheLocksOfItsSession() throws Exception {
+    CompletionService<Connection> ended = new ExecutorCompletionService<>(threads);
+    List<Connection> both = List.of(connect(POSTGRESQL), connect(POSTGRESQL));
+    run(both.get(0), "SELECT pg_advisory_lock(0)");
+    run(both.get(1), "SELECT pg_advisory_lock(1)");
+    for (Connection connection : both) {
+      String next = "SELECT pg_advisory_lock(" + (1 - both.indexOf(connection)) + ")";
+      ended.submit(() -> outcome(connection, next).equals("40P01") ? connection : null);
+    }
+
+    Connection victim = ended.take().get();
+
+    assertThat(victim).isNotNull();
+    assertThat(run(victim, "SELECT pg_advisory_unlock(" + both.indexOf(victim) + ")::text"))
+        .isEqualTo("true");
+    assertThat(ended.take().get()).isNull();
+  }
+
+  @Test
+  void chainOfWaitersIsNoDeadlock() throws Exception {
+    run(connect(POSTGRESQL), "SELECT pg_advisory_lock(0)");
+    Connection middle = connect(POSTGRESQL + "&transactionTurnTimeout=2s");
+    run(middle, "SELECT pg_advisory_lock(1)");
+    Connection last = begin(POSTGRESQL + "&transactionTurnTimeout=2s");
+    run(last, "SELECT pg_advisory_lock(2)");
+
+    Future<String> waiter = threads.submit(() -> outcome(middle, "SELECT pg_advisory_lock(0)"));
+
+    assertThat(outcome(last, "SELECT pg_advisory_lock(1)")).isEqualTo("55P03");
+    assertThat(waiter.get()).isEqualTo("55P03");
+  }
+
+  @Test
+  void holderOfALockWaitsOnlyUntilTheTurnTimeout() throws SQLException {
     run(begin(POSTGRESQL), LOCK);
     Connection holder = connect(POSTGRESQL + "&transactionTurnTimeout=20ms");
     run(holder, "SELECT pg_advisory_lock(1)");
@@ -457,7 +522,7 @@ final class SessionIT {
       run(rival, "SELECT n FROM counter");
       rivals.add(threads.submit(() -> bookIfFree(rival)));
     }
-    // Longer than any pause that a revocable lock outlasts.
+    // Pause long enough for a revocable lock to be revoked.
     Thread.sleep(1_300);
 
     String leader = cluster.awaitLeader(PATIENCE);

@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +114,17 @@ final class BatchDefinitionsIT {
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23503"));
     assertThat(value("SELECT count(*) FROM t")).isEqualTo("1");
+  }
+
+  @Test
+  void moreStatementsThanALogEntryHoldsAreRefused() throws SQLException {
+    String[] texts = new String[7];
+    Arrays.fill(texts, "DELETE FROM t;".repeat(10_000));
+    statement.execute("INSERT INTO t VALUES (1, 1)");
+
+    assertThatThrownBy(() -> batch(true, texts)).hasMessageContaining("send it in parts");
+
+    assertThat(statement.executeUpdate("DELETE FROM t")).isEqualTo(1);
   }
 
   @Test

@@ -75,7 +75,7 @@ final class ConflictReportsIT {
         .doesNotContain("readCommitted");
   }
 
-  /** The leader leaves inserts of this number to certification. */
+  /** With this many inserts, the leader leaves the conflict to certification. */
   @Test
   void certificationNamesTheWrite() throws SQLException {
     run(other, "CREATE TABLE member (id SERIAL PRIMARY KEY, code INT UNIQUE)");

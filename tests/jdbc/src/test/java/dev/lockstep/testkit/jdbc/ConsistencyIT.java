@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the four levels of consistency show at a follower that is behind: each shows what the next
- * weaker one does not. All of it in autocommit mode and in read-only transactions.
+ * What the four consistency levels guarantee at a follower that lags: each shows something that the
+ * next weaker one does not. Each is tested in autocommit mode and in read-only transactions.
  */
 @Tag("slow")
 final class ConsistencyIT {
@@ -222,7 +222,7 @@ final class ConsistencyIT {
     }
   }
 
-  /** The other connection has the same URL, as one of the same pool. */
+  /** The other connection has the same URL, as it would in a pool. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void processWaitsForWritesOfOtherConnections(boolean inTransactions) throws Exception {
@@ -265,7 +265,7 @@ final class ConsistencyIT {
     }
   }
 
-  /** The node that served is killed, and the one that is left to serve is behind it. */
+  /** The serving node is killed, and the only node that is left to serve lags behind it. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void sessionNeverGoesBackWhenItsNodeIsKilled(boolean inTransactions) throws Exception {
@@ -289,7 +289,7 @@ final class ConsistencyIT {
     }
   }
 
-  /** That it can happen at all: the weakest level does go back. */
+  /** Shows that the setup can make reads go back in time: at the weakest level they do. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void localGoesBackWhenItsNodeIsKilled(boolean inTransactions) throws Exception {
@@ -310,7 +310,7 @@ final class ConsistencyIT {
                 + consistency);
     reader.setAutoCommit(!inTransactions);
     assertThat(newest(reader)).isEqualTo(1);
-    // The other one was asked, too, and is told that it is not needed.
+    // The driver has connected to both nodes. Wait until it has closed the spare connection.
     await().atMost(PATIENCE).until(() -> connections(behind) + connections(other) == 1);
     if (connections(behind) > 0) {
       String served = behind;

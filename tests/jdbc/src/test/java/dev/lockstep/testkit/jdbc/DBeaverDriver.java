@@ -12,7 +12,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * One of the two definitions of the driver that DBeaver imports.
+ * One of the definitions of the driver that DBeaver imports.
  *
  * @param id by which saved connections refer to it, together with the provider
  * @param urlTemplate with {@code {host}}, {@code {port}} and {@code {database}}
@@ -32,7 +32,7 @@ record DBeaverDriver(
     Map<String, String> parameters) {
   private static final Path FILE = Path.of("../../docs/tools/dbeaver/drivers.xml");
 
-  /** Returns the definition for one of DBeaver's providers: {@code generic} or {@code sqlite}. */
+  /** Returns the definition for one of DBeaver's providers, such as {@code postgresql}. */
   static DBeaverDriver read(String provider) throws Exception {
     Element root =
         DocumentBuilderFactory.newInstance()
@@ -77,7 +77,7 @@ record DBeaverDriver(
     return (Element) found.item(0);
   }
 
-  /** As DBeaver creates it: by name, without the driver manager. */
+  /** Creates the driver as DBeaver does: by its class name, without the driver manager. */
   Driver load() throws ReflectiveOperationException {
     return (Driver) Class.forName(driverClass).getDeclaredConstructor().newInstance();
   }

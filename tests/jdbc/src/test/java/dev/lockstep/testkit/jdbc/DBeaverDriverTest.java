@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The file that DBeaver imports names what there is. */
+/** The file that DBeaver imports names the real driver class, jar, URL and port. */
 final class DBeaverDriverTest {
   @ParameterizedTest
-  @ValueSource(strings = {"generic", "sqlite"})
+  @ValueSource(strings = {"postgresql", "generic", "sqlite"})
   void theDefinitionNamesTheDriverItsUrlAndItsPort(String provider) throws Exception {
     DBeaverDriver definition = DBeaverDriver.read(provider);
     Driver driver = definition.load();
@@ -30,10 +30,17 @@ final class DBeaverDriverTest {
   }
 
   @Test
-  void dbeaverTakesTheStandardModeForPostgresql() throws Exception {
+  void newConnectionsGetTheProviderAndTheDialectOfPostgresql() throws Exception {
+    DBeaverDriver definition = DBeaverDriver.read("postgresql");
+    assertThat(definition.id()).isEqualTo("lockstep-postgresql");
+    assertThat(definition.properties()).containsEntry("dialect", "postgresql15");
+  }
+
+  @Test
+  void connectionsSavedForTheGenericProviderKeepTheirDefinition() throws Exception {
     DBeaverDriver definition = DBeaverDriver.read("generic");
     assertThat(definition.id()).isEqualTo("lockstep-standard");
-    assertThat(definition.properties()).containsEntry("dialect", "postgresql15");
+    assertThat(definition.properties()).containsEntry("dialect", "postgresql");
     assertThat(definition.parameters())
         .containsEntry("meta-model", "postgresql")
         .containsEntry("omit-catalog", "true")
@@ -51,7 +58,7 @@ final class DBeaverDriverTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"generic", "sqlite"})
+  @ValueSource(strings = {"postgresql", "generic", "sqlite"})
   void usersCanLogIn(String provider) throws Exception {
     assertThat(DBeaverDriver.read(provider).anonymous()).isFalse();
   }

@@ -172,7 +172,7 @@ final class DBeaverIT {
                 "forget"))
         .singleElement()
         .asString()
-        .startsWith("CREATE PROCEDURE forget(who int)")
+        .startsWith("CREATE OR REPLACE PROCEDURE public.forget(who int)")
         .endsWith("$$ DELETE FROM customer WHERE id = who $$");
   }
 

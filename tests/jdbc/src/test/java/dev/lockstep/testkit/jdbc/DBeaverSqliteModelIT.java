@@ -43,7 +43,7 @@ final class DBeaverSqliteModelIT {
   private static final Path MUSIC_SHOP =
       Path.of("../../examples/shop/src/main/resources/db/migration/V1__tables.sql");
 
-  /** The answers by which it fills its data source and its dialect. */
+  /** The metadata methods that DBeaver calls to set up its data source and its dialect. */
   private static final List<String> FACTS =
       List.of(
           "isReadOnly",
@@ -96,7 +96,7 @@ final class DBeaverSqliteModelIT {
   private static LocalCluster nodes;
   private static DBeaverDriver definition;
 
-  /** It opens one for the editor, one for metadata and one for each script. */
+  /** DBeaver opens one connection for the editor, one for metadata and one for each script. */
   private final List<Connection> connections = new ArrayList<>();
 
   private Connection main;
@@ -166,7 +166,7 @@ final class DBeaverSqliteModelIT {
     }
   }
 
-  /** What the dialog's fields hold comes as properties; an empty field is left out. */
+  /** DBeaver passes the fields of its dialog as properties, and leaves out empty ones. */
   @Test
   void aUserLogsIn(@TempDir Path other) throws Exception {
     try (LocalCluster guarded = LocalCluster.start(other, 1)) {
@@ -216,7 +216,7 @@ final class DBeaverSqliteModelIT {
     assertThat(metadata.getCatalog()).isNull();
     assertThat(metadata.getSchema()).isEqualTo("main");
     assertThat(read(meta.getTableTypes(), "TABLE_TYPE")).contains("TABLE", "VIEW");
-    // It makes types of these names, whatever the driver lists.
+    // DBeaver creates types with these names, whatever the driver lists.
     assertThat(read(meta.getTypeInfo(), "TYPE_NAME"))
         .contains("INTEGER", "REAL", "TEXT", "BLOB", "NUMERIC");
   }
@@ -285,7 +285,10 @@ final class DBeaverSqliteModelIT {
     }
   }
 
-  /** It looks a key's parent up by the names given here, so they must be those of the lists. */
+  /**
+   * DBeaver looks up a foreign key's parent by name, so the names must match the listed tables and
+   * keys.
+   */
   @Test
   void foreignKeysLeadToTablesAndKeysThatAreListed() throws Exception {
     DatabaseMetaData meta = metadata.getMetaData();
@@ -338,7 +341,7 @@ final class DBeaverSqliteModelIT {
       assertThat(read(statement.executeQuery(all), "TRIGGER_NAME", "OWNER"))
           .containsExactly("renamed Genre");
     }
-    // There is no such table yet; it expects an error, and goes on.
+    // The table does not exist yet. DBeaver expects an error, and goes on.
     assertThatThrownBy(() -> query("SELECT 1 FROM sqlite_sequence"))
         .isInstanceOf(SQLSyntaxErrorException.class)
         .hasMessageContaining("no such table");
@@ -434,7 +437,7 @@ final class DBeaverSqliteModelIT {
       assertThat(insert.getUpdateCount()).isEqualTo(1);
       try (ResultSet keys = insert.getGeneratedKeys()) {
         assertThat(keys.next()).isTrue();
-        // It takes the key by the name of its column.
+        // DBeaver reads the generated key by the name of its column.
         assertThat(keys.getMetaData().getColumnName(1)).isEqualTo("ArtistId");
         assertThat(keys.getLong("ArtistId")).isEqualTo(1);
       }
@@ -445,13 +448,16 @@ final class DBeaverSqliteModelIT {
             SQLException.class,
             e -> {
               assertThat(e.getSQLState()).isEqualTo("23502");
-              // By which its SQLite model tells a violated constraint.
+              // DBeaver's SQLite model recognises a violated constraint by this code.
               assertThat(e.getErrorCode()).isEqualTo(19);
             });
     assertThat(change("DELETE FROM Artist WHERE ArtistId=?", 1L)).isEqualTo(1);
   }
 
-  /** It reads by getObject, edits a text of that, and writes it by setObject; bytes by setBytes. */
+  /**
+   * DBeaver reads a cell with getObject, edits its text, and writes it with setObject, or with
+   * setBytes for bytes.
+   */
   @Test
   void editedValuesKeepTheirForm() throws Exception {
     change(
@@ -489,7 +495,7 @@ final class DBeaverSqliteModelIT {
     }
   }
 
-  /** Its editor for them takes numbers only, and makes NULL of whatever else is typed. */
+  /** DBeaver's editor for booleans accepts only numbers, and turns any other input into NULL. */
   @Test
   void booleansAreShownAndEditedAsNumbers() throws Exception {
     change("CREATE TABLE Flag(id INTEGER PRIMARY KEY, done BOOLEAN)");
@@ -505,7 +511,9 @@ final class DBeaverSqliteModelIT {
     }
   }
 
-  /** It converts a typed number to the class of the cell's value, whatever bits that loses. */
+  /**
+   * DBeaver converts an entered number to the class of the cell's value, even if that loses bits.
+   */
   @Test
   void aSmallIntegerIsReplacedByALargeOne() throws Exception {
     String typeOf64Bits = TestedMode.selected().choose("INTEGER", "BIGINT");
@@ -615,7 +623,8 @@ final class DBeaverSqliteModelIT {
   }
 
   /**
-   * It makes a temporary copy of the table, drops the table and makes it again; stops at an error.
+   * DBeaver copies the table to a temporary one, drops it and creates it again. It stops at the
+   * first error.
    */
   @Test
   void droppingAColumnOrChangingAForeignKeyIsRefusedAtItsFirstStep() throws Exception {
@@ -662,7 +671,7 @@ final class DBeaverSqliteModelIT {
     for (Connection connection : connections) {
       assertThat(connection.isClosed()).isFalse();
       assertThat(connection.isValid(10)).isTrue();
-      // What it does where isValid is not there.
+      // DBeaver's fallback for drivers without isValid.
       assertThat(
               read(
                   connection

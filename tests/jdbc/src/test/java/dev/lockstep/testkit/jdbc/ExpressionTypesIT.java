@@ -71,7 +71,7 @@ final class ExpressionTypesIT {
     }
   }
 
-  /** Everything that depends on types and declarations. */
+  /** Describes each column by all metadata that depends on its type and declaration. */
   private static List<String> shape(ResultSetMetaData columns) throws SQLException {
     List<String> shape = new ArrayList<>();
     for (int i = 1; i <= columns.getColumnCount(); i++) {
@@ -229,7 +229,7 @@ final class ExpressionTypesIT {
           connection.prepareStatement("INSERT INTO fresh VALUES (?)")) {
         assertThat(statement.getParameterMetaData().getParameterType(1)).isEqualTo(Types.BIGINT);
       }
-      // Nobody else sees them, nor waits.
+      // Another connection neither sees the uncommitted definitions nor waits for them.
       try (Connection other = DriverManager.getConnection(nodes.jdbcUrl());
           PreparedStatement statement = other.prepareStatement("SELECT max(amount) FROM bill")) {
         assertThat(statement.getMetaData().getColumnType(1)).isEqualTo(Types.DECIMAL);

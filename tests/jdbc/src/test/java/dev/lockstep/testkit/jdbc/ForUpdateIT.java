@@ -152,7 +152,10 @@ final class ForUpdateIT {
     assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
   }
 
-  /** As above. Those that begin alike go side by side once their commits have not met. */
+  /**
+   * A wait would show in the node's count of revoked locks. Transactions that begin with the same
+   * text run concurrently once earlier ones have committed without conflict.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"FOR UPDATE", "FOR UPDATE NOWAIT"})
   void locksOfDifferentRowsDoNotWaitForEachOther(String lock) throws Exception {
@@ -398,7 +401,7 @@ final class ForUpdateIT {
           statement.executeBatch();
           connection.commit();
         } catch (SQLException e) {
-          // The locks were lost with the leader, and another one was quicker.
+          // The locks were lost with the leader, and another consumer has taken the jobs first.
           assertThat(e.getSQLState()).isEqualTo("40001");
           connection.rollback();
           continue;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class MigrationCostIT {
   private static final int PAGE_BYTES = 4096;
 
-  /** One for each row, and more than the writer caches. */
+  /** The table has one page for each row, and more pages than the writer's cache holds. */
   private static final int TABLE_PAGES = 12_000;
 
   private static final int FEW_PAGES = 400;
@@ -49,7 +49,7 @@ final class MigrationCostIT {
               .replace("#", "" + i));
     }
     sql.run(
-        // Its scan of the table would be counted as the first migration's.
+        // An automatic ANALYZE would scan the table, and be counted as part of the first migration.
         "ALTER DATABASE SET auto_analyze = off",
         "CREATE TABLE p (id INT PRIMARY KEY); INSERT INTO p VALUES (1)",
         "CREATE TYPE mood AS ENUM ('low')",

@@ -32,7 +32,7 @@ final class NodeValuesIT {
   private static final String RANKED = "SELECT rowid, rank FROM note('rent')";
   private static final String WRITE = "UPDATE account SET balance = 110";
 
-  /** The first value of each is 100. */
+  /** Queries whose first value is 100. */
   static final List<String> WITH_ROWS =
       List.of(
           SYSTEM_JOIN,

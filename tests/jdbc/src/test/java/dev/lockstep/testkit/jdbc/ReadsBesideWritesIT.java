@@ -168,7 +168,7 @@ final class ReadsBesideWritesIT {
   void writeBehindLongOneStaysOutOfTheLogSoThatItsTableCanBeRead() throws Exception {
     try (Connection second = DriverManager.getConnection(cluster.jdbcUrl(leader));
         Statement statement = second.createStatement()) {
-      // Opens its session while the log is free.
+      // Open the connection's session before the leader stalls.
       statement.execute("PRAGMA application_id = 1");
       stall(leader);
       Future<?> slow = threads.submit(() -> write(SLOW_WRITE));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Values stand under the names of the state that they are of, also while a table is rebuilt. */
+/** A result's values match its column names, even while a rebuild reorders the table's columns. */
 @Tag("slow")
 final class RebuiltTableIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -60,7 +60,7 @@ final class RebuiltTableIT {
     }
   }
 
-  /** As SQLite's manual tells how the columns of a table get another order. */
+  /** Reorders the table's columns by the procedure in SQLite's manual. */
   private static void rebuild() throws SQLException {
     write(
         "CREATE TABLE product2 (id INTEGER PRIMARY KEY, cost INTEGER, price INTEGER);"

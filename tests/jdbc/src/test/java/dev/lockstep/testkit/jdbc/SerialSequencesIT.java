@@ -77,6 +77,22 @@ final class SerialSequencesIT {
   }
 
   @Test
+  void openTransactionsShareACycle() throws SQLException {
+    run(autocommit, "ALTER SEQUENCE s MAXVALUE 102 CYCLE");
+    String insert = "INSERT INTO child (n) VALUES (nextval('s')) RETURNING n";
+
+    try (Connection other = connect(false)) {
+      assertThat(run(transaction, insert)).containsExactly(100L);
+      assertThat(run(other, insert)).containsExactly(101L);
+      assertThat(run(transaction, "SELECT nextval('s')")).containsExactly(102L);
+      assertThat(run(other, "SELECT nextval('s')")).containsExactly(1L);
+      other.commit();
+      transaction.commit();
+    }
+    assertThat(run(autocommit, "SELECT n FROM child ORDER BY n")).containsExactly(100L, 101L);
+  }
+
+  @Test
   void nextvalFollowsTheOwnInserts() throws SQLException {
     run(transaction, "INSERT INTO parent (n) VALUES (0)");
     assertThat(run(transaction, CURRENT)).containsExactly(1L);

@@ -207,13 +207,13 @@ final class StandardModeMetaDataIT {
   @Test
   void everyListedTypeCanBeDeclared() throws SQLException {
     assertThat(rows(meta.getTypeInfo(), "TYPE_NAME", "PRECISION", "MAXIMUM_SCALE"))
-        .contains("DECIMAL 15 15", "TIMESTAMPTZ 35 9");
+        .contains("DECIMAL 1000 1000", "TIMESTAMPTZ 35 9");
     List<String> names = rows(meta.getTypeInfo(), "TYPE_NAME");
     StringJoiner table = new StringJoiner(", ", "CREATE TABLE kinds (", ")");
     names.forEach(name -> table.add("c" + names.indexOf(name) + " " + name));
     run(table.toString());
 
-    assertThat(names).contains("UUID", "JSONB");
+    assertThat(names).contains("UUID", "JSONB", "INET", "TSTZRANGE");
     assertThat(rows(meta.getColumns(null, null, "kinds", null), "DATA_TYPE"))
         .isEqualTo(rows(meta.getTypeInfo(), "DATA_TYPE"));
   }

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Large results: what they take of client and node while they are read, and what is left then. */
+/**
+ * The memory that large results take in the client and the node, while they are read and
+ * afterwards.
+ */
 @Tag("slow")
 final class StreamingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -42,7 +45,7 @@ final class StreamingIT {
           + ROWS
           + ") SELECT i, printf('%0100d', i) FROM n";
 
-  /** Memory that may differ between the beginning and the end: of that, garbage of all threads. */
+  /** How much the heap may grow during a test. This allows for the garbage of all threads. */
   private static final long HEAP_BYTES_MORE = 24L << 20;
 
   @TempDir static Path directory;
@@ -167,7 +170,7 @@ final class StreamingIT {
     }
   }
 
-  /** As many rows as the greatest id in the table says. */
+  /** A query that returns as many rows as the greatest id in the table. */
   private static final String AS_MANY_ROWS =
       LARGE.replace("i < " + ROWS, "i < (SELECT max(id) FROM t)");
 
@@ -200,7 +203,7 @@ final class StreamingIT {
       assertThat(count()).isEqualTo(1);
       connection.commit();
 
-      // The next one begins for a large result, and finds a small one.
+      // The next transaction expects the query's result to be large again, but finds a small one.
       assertThat(update("DELETE FROM t WHERE id > 1")).isEqualTo(1);
       connection.commit();
       assertThat(readAll(statement)).isEqualTo(1);

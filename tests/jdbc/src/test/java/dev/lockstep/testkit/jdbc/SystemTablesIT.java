@@ -251,7 +251,9 @@ final class SystemTablesIT {
     }
   }
 
-  /** A reader does not wait for its end, but the node answers that before the next query. */
+  /**
+   * A reader's rollback does not wait for the node, but the node handles it before the next query.
+   */
   private void rollBackAndWait(Connection reader) throws SQLException {
     reader.rollback();
     reader.setAutoCommit(true);
@@ -462,7 +464,7 @@ final class SystemTablesIT {
         () ->
             nodes.running().stream()
                 .allMatch(id -> nodes.status(id).values().get("readers.inUse").equals("0")));
-    // A reader of the pool may have been opened meanwhile, but not ten.
+    // The pool may have opened a few readers meanwhile, but a leak would show as ten.
     assertThat(openStateFiles() - before).isLessThanOrEqualTo(3);
   }
 
@@ -491,6 +493,7 @@ final class SystemTablesIT {
             "databases",
             "feeds",
             "grants",
+            "index_builds",
             "locks",
             "nodes",
             "sessions",
@@ -566,7 +569,7 @@ final class SystemTablesIT {
                   .stream()
                   .anyMatch(row -> row.startsWith("active|WITH RECURSIVE") && !row.contains("0")));
       String id = connectionOf("busy");
-      // The transaction is the leader's, and this one asks a follower.
+      // The transaction runs on the leader, and the operator cancels it through a follower.
       try (Connection operator = connect("&targetServerType=preferFollower&readOnly=true")) {
         assertThat(query(operator, "SELECT lockstep_cancel('" + id + "')")).containsExactly("1");
       }
@@ -603,7 +606,7 @@ final class SystemTablesIT {
     }
   }
 
-  /** A driver that comes again by itself must not bring the transaction with it. */
+  /** The driver reconnects by itself, but must not resume the ended transaction. */
   @Test
   void askingWhetherItIsValidDoesNotReviveAnEndedConnection() throws Exception {
     try (Connection ended = connect("&ApplicationName=ended");
@@ -637,6 +640,7 @@ final class SystemTablesIT {
                   "lockstep|databases|SYSTEM TABLE",
                   "lockstep|feeds|SYSTEM TABLE",
                   "lockstep|grants|SYSTEM TABLE",
+                  "lockstep|index_builds|SYSTEM TABLE",
                   "lockstep|locks|SYSTEM TABLE",
                   "lockstep|nodes|SYSTEM TABLE",
                   "lockstep|sessions|SYSTEM TABLE",

@@ -166,11 +166,14 @@ final class ToolsIT {
               .header("Content-Type", "application/x-www-form-urlencoded")
               .POST(BodyPublishers.ofString(form))
               .build();
-      // Spaces are not broken in its tables.
+      // The console writes the spaces in its tables as non-breaking ones.
       return send(request).replace("&nbsp;", " ").replace("&#39;", "'");
     }
 
-    /** By a client of its own: the console closes connections, and the client would use them on. */
+    /**
+     * Uses a new client each time, because the console closes connections that a client would
+     * reuse.
+     */
     private static String send(HttpRequest request) throws Exception {
       return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
     }

@@ -76,7 +76,7 @@ final class TransactionSettingsIT {
             () -> statement.execute("INSERT INTO t(v) VALUES (zeroblob(2000)) RETURNING v"));
         assertTooLarge(() -> statement.execute("SELECT v, zeroblob(2000) FROM t"));
         statement.execute("INSERT INTO t(v) VALUES (random()) RETURNING v");
-        // Others' writes in between: the script is run again, as it will be on the other nodes.
+        // Another client's write makes the leader replay the script, as the other nodes will.
         try (Connection other = DriverManager.getConnection(url);
             Statement writer = other.createStatement()) {
           writer.execute("CREATE TABLE another(x)");

@@ -101,6 +101,16 @@ final class TypedTransactionIT {
     assertThat(count(other)).isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ABORT", "abort work;", "ABORT TRANSACTION", "ROLLBACK WORK"})
+  void aTransactionIsRolledBackInPostgresSpellings(String end) throws SQLException {
+    run(connection, "BEGIN");
+    run(connection, "INSERT INTO t(v) VALUES (1)");
+    run(connection, end);
+    run(connection, "INSERT INTO t(v) VALUES (3)");
+    assertThat(count(other)).isEqualTo(1);
+  }
+
   @Test
   void aTransactionIsRolledBackWithItsSavepoints() throws SQLException {
     run(connection, "BEGIN");
@@ -160,7 +170,7 @@ final class TypedTransactionIT {
     assertThat(count(other)).isEqualTo(1);
   }
 
-  /** As PostgreSQL has it, whose scripts may end so. */
+  /** PostgreSQL also only warns, and its scripts may end with such a COMMIT. */
   @Test
   void commitOfNothingIsAWarning() throws SQLException {
     run(connection, "COMMIT");
@@ -207,8 +217,7 @@ final class TypedTransactionIT {
 
   @Test
   void aScriptWithItsFrameIsOneCommand() throws SQLException {
-    String script =
-        "PRAGMA defer_foreign_keys = ON"; // what a dump begins with is a statement by itself
+    String script = "PRAGMA defer_foreign_keys = ON"; // a dump's opening PRAGMA is sent on its own
     run(connection, script);
     run(
         connection,

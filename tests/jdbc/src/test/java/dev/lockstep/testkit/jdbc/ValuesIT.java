@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is stored is what was given, and what was read is found again. */
+/** A value is stored as it was given, and a value that was read finds its row again. */
 @Tag("slow")
 final class ValuesIT {
   private static final String LONG = "99999999999999.99";
@@ -106,7 +106,7 @@ final class ValuesIT {
       assertThat(text("SELECT digits FROM v ORDER BY id DESC")).isEqualTo(value.toString());
     }
     assertThat(text("SELECT count(amount) FROM v")).isEqualTo("0");
-    // Numbers that a REAL has, and that SQLite's text of it has not.
+    // These numbers survive in a REAL, but not in SQLite's conversion of a REAL to text.
     for (String digits : List.of("0.30000000000000004", "654139.54658732", "0.000981")) {
       BigDecimal exact = new BigDecimal(digits);
       update(connection, "REPLACE INTO v(id, amount, digits) VALUES (9, ?, ?)", exact, exact);
@@ -117,7 +117,7 @@ final class ValuesIT {
     try (Connection rounding = DriverManager.getConnection(nodes.jdbcUrl() + "?decimals=rounded")) {
       update(rounding, "INSERT INTO v(id, amount) VALUES (10, ?)", new BigDecimal(LONG));
     }
-    // What was stored so is found by the same number.
+    // A search for the unrounded number finds the rounded value.
     try (PreparedStatement select =
         connection.prepareStatement("SELECT id FROM v WHERE amount = ?")) {
       select.setBigDecimal(1, new BigDecimal(LONG));
@@ -182,7 +182,10 @@ final class ValuesIT {
     }
   }
 
-  /** SQLite's own defaults write one in a thousand like the second, and tools write the others. */
+  /**
+   * SQLite's own defaults write one timestamp in a thousand like row 2, ending in ".000". Tools
+   * write the other forms.
+   */
   @Test
   void aTimestampThatWasReadFindsItsRowAgainWhateverItsForm() throws SQLException {
     execute(
@@ -209,7 +212,8 @@ final class ValuesIT {
       }
     }
     assertThat(seen).containsExactly(1, 2, 4, 5, 6, 7);
-    // Stored, and compared with another column, it has the form of all timestamps.
+    // When a timestamp that was read is stored, or compared with another column, it has the usual
+    // form.
     execute("INSERT INTO page VALUES (8, '2026-03-04T05:06:12Z')");
     Timestamp read;
     try (Statement statement = connection.createStatement();
@@ -223,7 +227,10 @@ final class ValuesIT {
     assertThat(update(connection, "UPDATE v SET digits = NULL WHERE digits = ?", read)).isOne();
   }
 
-  /** Objects of java.time cannot be remembered; this form is that of a column filled by SQLite. */
+  /**
+   * The driver cannot remember the text from which a java.time object was read. textMillis is the
+   * form of a column that SQLite fills.
+   */
   @Test
   void columnsThatSqliteFillsHaveAFormOfTheirOwn() throws SQLException {
     execute("INSERT INTO page VALUES (1, '2026-03-04 05:06:08.000')");

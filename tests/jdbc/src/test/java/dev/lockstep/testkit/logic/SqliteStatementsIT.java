@@ -24,13 +24,13 @@ final class SqliteStatementsIT {
 
   @TempDir Path directory;
 
-  /** What a statement came to. */
+  /** The outcome of a statement: what it has shown, or its error. */
   private record Outcome(List<String> shown, int errorCode, String sqlState, String message) {
     boolean isLike(Outcome plain) {
       return message == null
           ? plain.message == null && shown.equals(plain.shown)
           : plain.message != null
-              // What the driver knows by itself has no code of SQLite's.
+              // An error that the driver raises itself has no SQLite error code.
               && (errorCode == 0 || (errorCode & 0xFF) == (plain.errorCode & 0xFF))
               && message.startsWith(plain.message);
     }
@@ -73,7 +73,7 @@ final class SqliteStatementsIT {
       String verb = sql.split(" ")[0];
       // SQLite's driver shows the columns of the checks that SQLite makes for ALTER TABLE.
       if (!statement.execute(sql) || verb.equals("ALTER")) {
-        // What a definition changes is not told alike by all drivers.
+        // Drivers report different update counts for DDL.
         boolean counted = List.of("INSERT", "REPLACE", "UPDATE", "DELETE", "WITH").contains(verb);
         shown.add(counted ? statement.getUpdateCount() + " rows" : "done");
         return new Outcome(shown, 0, null, null);
@@ -103,11 +103,11 @@ final class SqliteStatementsIT {
     if (value instanceof byte[] bytes) {
       return "x'" + HexFormat.of().formatHex(bytes) + "'";
     }
-    // As a text a number has as few digits as tell it from all others; SQLite's driver shows 17.
+    // Lockstep prints a REAL with the fewest digits that identify it; sqlite-jdbc prints 17.
     return value instanceof Double real ? Double.toString(real) : rows.getString(column);
   }
 
-  /** SQLite's driver puts its own words around SQLite's. */
+  /** Returns SQLite's message without the text that sqlite-jdbc puts around it. */
   private static String message(SQLException e) {
     String message = e.getMessage();
     int open = message.indexOf(" (");

@@ -121,6 +121,16 @@ final class ConstraintNamesIT {
   }
 
   @Test
+  void checkIsShownByItsNameIfItsConditionWasTranslated() throws SQLException {
+    session.run("CREATE TABLE fee (low NUMERIC CHECK (low > 0), high NUMERIC, CHECK (low < high))");
+
+    assertThat(catchThrowable(() -> session.run("INSERT INTO fee VALUES (0, 1)")))
+        .hasMessageStartingWith("CHECK constraint failed: fee_low_check\n");
+    assertThat(catchThrowable(() -> session.run("INSERT INTO fee VALUES (2, 1)")))
+        .hasMessageStartingWith("CHECK constraint failed: fee_check\n");
+  }
+
+  @Test
   void batchNamesTheKeyOfTheRowThatFailed() throws SQLException {
     try (PreparedStatement insert =
         session.connection().prepareStatement("INSERT INTO loan VALUES (?, ?, ?)")) {

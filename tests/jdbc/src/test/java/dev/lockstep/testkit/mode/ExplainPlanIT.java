@@ -3,16 +3,26 @@ package dev.lockstep.testkit.mode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
+import javax.xml.transform.dom.DOMSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
 
 /** EXPLAIN shows a plan in the user's names, and recommends only indexes that help. */
 @Tag("slow")
@@ -138,12 +148,61 @@ final class ExplainPlanIT {
   }
 
   @Test
+  void jsonHasOneRootAndNoCosts() throws SQLException {
+    String query =
+        "SELECT c.email FROM orders o JOIN customer c ON c.id = o.customer_id"
+            + " WHERE o.due = ? AND o.status <> '\"' ORDER BY c.name";
+    List<String> rows = sql.run("EXPLAIN (FORMAT JSON) " + query, LocalDate.of(2026, 1, 2));
+
+    assertThat(rows).hasSize(1);
+    assertThat(rows.get(0).replaceAll("\n *", ""))
+        .isEqualTo(
+            """
+            [{"Plan": {"Node Type": "Sort for ORDER BY","Plans": [{"Node Type": "Nested Loop",\
+            "Plans": [{"Node Type": "Seq Scan","Relation Name": "orders","Alias": "o",\
+            "Filter": "(o.due = ?) AND (o.status <> '\\"')"},\
+            {"Node Type": "Index Scan","Index Name": "customer_pkey","Relation Name": "customer",\
+            "Alias": "c","Index Cond": "id = ?"}]}]},\
+            "Hints": ["This index would serve the statement: CREATE INDEX ON orders (due)"]}]\
+            """);
+  }
+
+  @Test
+  void xmlIsWellFormedWhateverTheQueryHas() throws Exception {
+    String explain =
+        "EXPLAIN (ANALYZE, FORMAT XML) SELECT (SELECT max(id) FROM orders) FROM country"
+            + " WHERE code < '&]]>\1é'";
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(explain)) {
+      rows.next();
+      Node plan = rows.getSQLXML("QUERY PLAN").getSource(DOMSource.class).getNode();
+
+      assertThat(texts(plan, "Node-Type"))
+          .startsWith("Result", "Seq Scan", "Subquery, run once")
+          .hasSize(4);
+      assertThat(texts(plan, "Filter")).containsExactly("code < '&]]>�é'");
+      assertThat(texts(plan, "Rows")).containsExactly("0");
+      assertThat(rows.getSQLXML(1).getBinaryStream())
+          .hasBinaryContent(rows.getString(1).getBytes(StandardCharsets.UTF_8));
+      assertThat(rows.next()).isFalse();
+    }
+  }
+
+  private static List<String> texts(Node document, String tag) {
+    NodeList elements = ((Document) document).getElementsByTagName(tag);
+    return IntStream.range(0, elements.getLength())
+        .mapToObj(index -> elements.item(index).getTextContent())
+        .toList();
+  }
+
+  @Test
   void optionsOfPostgresqlAreRead() throws SQLException {
     assertThat(sql.run("EXPLAIN (ANALYZE, BUFFERS, COSTS off, FORMAT text) SELECT 1"))
         .contains("Rows: 1");
     assertThat(sql.run("EXPLAIN VERBOSE SELECT char_length('a') AS n"))
         .containsExactly("Values", "SQL: SELECT length('a') AS n");
-    sql.assertRefused("0AL01", "EXPLAIN (FORMAT JSON) SELECT 1");
+    sql.assertRefused("0AL01", "EXPLAIN (FORMAT YAML) SELECT 1");
     sql.assertRefused("42601", "EXPLAIN (QUICKLY) SELECT 1");
     sql.assertRefused("42703", "EXPLAIN ANALYZE SELECT missing FROM orders");
   }

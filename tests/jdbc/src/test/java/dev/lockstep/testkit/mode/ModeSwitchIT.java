@@ -189,6 +189,7 @@ final class ModeSwitchIT {
     start(1);
     sql.run("CREATE VIEW lockstep_standard_mode AS SELECT 1; " + SHOP);
     sql.run("ALTER TABLE account ADD twice DECIMAL(12,2) AS (balance * 2)");
+    sql.run("CREATE VIEW each_tripled AS SELECT balance * 3 AS amount FROM account");
     Path restored = Files.createDirectory(directory.resolve("restored"));
     Path file = StateCopy.fileIn(restored);
     ForeignFile.copy(cluster.stateFile("n1"), file);
@@ -196,7 +197,10 @@ final class ModeSwitchIT {
     PlainFile.make(file);
     try (TypedSession plain = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(plain.run("PRAGMA integrity_check")).containsExactly("ok");
-      assertThat(plain.run("SELECT total FROM tripled")).containsExactly("30.6");
+      assertThat(plain.run("SELECT min(amount) FROM each_tripled")).containsExactly("0.6");
+      // A sum may have more than 15 digits, which only a node can compute.
+      assertThatThrownBy(() -> plain.run("SELECT total FROM tripled"))
+          .hasMessageContaining("no such function");
       assertThatThrownBy(() -> plain.run("UPDATE account SET due = due + 7"))
           .hasMessageContaining("CHECK");
     }

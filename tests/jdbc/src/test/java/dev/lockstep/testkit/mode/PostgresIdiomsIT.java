@@ -139,8 +139,8 @@ final class PostgresIdiomsIT {
         .hasMessageContaining("offset 12; did you mean name?");
     sql.assertRefused("42703", "CREATE VIEW v AS SELECT 1::int, nmae FROM device")
         .hasMessageContaining("offset 32");
-    sql.assertRefused("0AL01", "SELECT unaccent(name) FROM device")
-        .hasMessageContaining("translate()");
+    sql.assertRefused("0AL01", "SELECT word_similarity(name, 'a') FROM device")
+        .hasMessageContaining("ILIKE");
     sql.assertRefused("22023", "SELECT 1 FETCH FIRST -1 ROWS ONLY")
         .hasMessageContaining("offset 21");
   }

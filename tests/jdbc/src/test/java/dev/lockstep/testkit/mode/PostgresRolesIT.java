@@ -85,7 +85,7 @@ final class PostgresRolesIT {
     GRANT SELECT (id) ON item TO admin
     REVOKE CONNECT ON DATABASE shop FROM PUBLIC
     REVOKE ALL ON SCHEMA public FROM PUBLIC
-    ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC
+    ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC
     ALTER DEFAULT PRIVILEGES FOR ROLE admin GRANT SELECT ON TABLES TO PUBLIC
     """
         .lines()
@@ -114,7 +114,8 @@ final class PostgresRolesIT {
     try (TypedSession user = newUser("counter")) {
       admin.run("GRANT INSERT ON ticket TO counter");
       user.assertRefused("42501", "SELECT nextval('number')");
-      admin.assertRefused("0AL01", "ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO counter");
+      admin.run("ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO counter");
+      user.assertRefused("42501", "SELECT nextval('number')");
       admin.run("GRANT USAGE ON SEQUENCE number, ticket_id_seq TO counter");
       assertThat(user.run("SELECT nextval('number')")).containsExactly("1");
       user.run("INSERT INTO ticket (n) VALUES (nextval('number'))");

@@ -3,6 +3,7 @@ package dev.lockstep.testkit.mode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +34,10 @@ final class ReleasedAddressesIT {
       ReleasedColumnsIT.unpack("/addresses-of-0.4.0.zip", directory.resolve("n1"));
       cluster.startElsewhere("n1");
       try (TypedSession sql = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql")) {
-        // This waits for log format 6.
         await()
             .atMost(Duration.ofMinutes(3))
-            .ignoreExceptionsInstanceOf(SQLException.class)
-            .untilAsserted(() -> sql.run("ALTER TABLE visit ADD fresh INET UNIQUE"));
+            .until(() -> agreedFormat(cluster) >= FirstFormat.NETWORK_TYPES);
+        sql.run("ALTER TABLE visit ADD fresh INET UNIQUE");
         sql.run("ALTER TABLE visit ADD CHECK (id > 0)");
         sql.run("ALTER TABLE visit RENAME net TO network");
 
@@ -47,6 +47,10 @@ final class ReleasedAddressesIT {
         alteredColumnHasTheType(sql);
       }
     }
+  }
+
+  private static int agreedFormat(LocalCluster cluster) throws Exception {
+    return Integer.parseInt(cluster.status("n1").values().get("format.agreed"));
   }
 
   private static void valuesStayTexts(TypedSession sql) throws SQLException {
@@ -103,7 +107,7 @@ final class ReleasedAddressesIT {
         "10.0.0.5",
         "0::5");
 
-    // So such a write needs no newer format while a cluster is upgraded.
+    // The write calls no new function, so it needs no newer format during an upgrade.
     assertThat(sql.run("EXPLAIN LOCKSTEP UPDATE visit SET source = '0::6'::inet").toString())
         .contains("'0::6'")
         .doesNotContain("TYPE_INET");

@@ -31,6 +31,8 @@ final class RoutineRightsIT {
         AS $$ BEGIN INSERT INTO secret VALUES (0); RETURN NEW; END $$;
       CREATE TRIGGER a BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION fill();
       CREATE TRIGGER b AFTER INSERT ON item FOR EACH ROW EXECUTE FUNCTION record();
+      CREATE VIEW front AS SELECT 1 AS n;
+      CREATE TRIGGER c INSTEAD OF INSERT ON front FOR EACH ROW EXECUTE FUNCTION record();
       GRANT EXECUTE ON FUNCTION echo TO PUBLIC
       """;
 
@@ -47,6 +49,8 @@ final class RoutineRightsIT {
       SELECT echo(peek()) FROM item
       INSERT INTO item VALUES (peek(), 1)
       INSERT INTO item SELECT n, n FROM secret
+      INSERT INTO front VALUES (1)
+      DO $$ BEGIN INSERT INTO front VALUES (1); END $$
       CALL wipe(false)
       DO $$ BEGIN DELETE FROM secret; END $$
       DO $$ BEGIN PERFORM trusted() FROM item; END $$
@@ -67,7 +71,8 @@ final class RoutineRightsIT {
         first.run(SCHEMA);
         first.run("CREATE USER boss SUPERUSER PASSWORD 'long-enough'");
       }
-      String url = cluster.jdbcUrl() + "?password=long-enough&user=";
+      String url =
+          cluster.jdbcUrl() + "?longQuotients=true&dialect=postgresql&password=long-enough&user=";
       try (TypedSession boss = TypedSession.open(url + "boss")) {
         boss.run("CREATE USER clerk PASSWORD 'long-enough'");
         boss.run("GRANT SELECT, INSERT ON item TO clerk");
@@ -77,12 +82,38 @@ final class RoutineRightsIT {
           for (String statement : FORBIDDEN.lines().toList()) {
             clerk.assertRefused("42501", statement);
           }
+          assertDynamicSqlHasTheRightsOfItsRoutine(boss, clerk);
           assertDefinitionsAreTransactional(boss, clerk);
           assertOverloadsHaveTheirOwnRights(boss, clerk);
           assertGrantsTakeEffect(boss, clerk);
         }
       }
     }
+  }
+
+  private static void assertDynamicSqlHasTheRightsOfItsRoutine(
+      TypedSession boss, TypedSession clerk) throws SQLException {
+    String body =
+        "(q text) RETURNS int LANGUAGE plpgsql %s AS $$ DECLARE n int; BEGIN EXECUTE q INTO n;"
+            + " RETURN n; END $$";
+    boss.run("CREATE FUNCTION as_caller" + body.formatted(""));
+    boss.run("CREATE FUNCTION as_definer" + body.formatted("SECURITY DEFINER"));
+    String secret = "('SELECT max(n) FROM secret')";
+    clerk.assertRefused("42501", "SELECT as_caller" + secret);
+    clerk.assertRefused("42501", "SELECT as_definer" + secret);
+    clerk.assertRefused("42501", "SELECT as_caller('SELECT as_definer(''SELECT 1'')')");
+    clerk.assertRefused("42501", "SELECT as_caller('DROP TABLE item; SELECT 1')");
+    assertThat(clerk.run("SELECT as_caller('SELECT max(n) FROM item')")).containsExactly("7");
+
+    boss.run("GRANT EXECUTE ON FUNCTION as_definer TO clerk");
+
+    assertThat(clerk.run("SELECT as_definer" + secret)).containsExactly("7");
+    assertThat(clerk.run("SELECT as_definer('UPDATE secret SET n = n WHERE n = 7 RETURNING n')"))
+        .containsExactly("7");
+    clerk.assertRefused("42501", "SELECT as_definer('SELECT 1'), as_caller" + secret);
+    clerk.assertRefused("42501", "SELECT as_definer((SELECT 'SELECT ' || max(n) FROM secret))");
+    clerk.assertRefused("42501", "SELECT as_definer('DROP TABLE item; SELECT 1')");
+    clerk.assertRefused("42501", "SELECT as_definer('GRANT SELECT ON secret TO clerk; SELECT 1')");
   }
 
   private static void assertDefinitionsAreTransactional(TypedSession boss, TypedSession clerk)

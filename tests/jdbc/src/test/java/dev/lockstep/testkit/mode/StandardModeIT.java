@@ -139,11 +139,11 @@ final class StandardModeIT {
   }
 
   @Test
-  void adviceForAnOverlongSumWorks() throws SQLException {
+  void sumHasMoreDigitsThanItsTerms() throws SQLException {
     sql.run("CREATE TABLE ledger (x NUMERIC(38,2))");
     sql.run("INSERT INTO ledger VALUES (9000000000000.25), (8000000000000.50)");
 
-    sql.assertRefused("22003", "SELECT sum(x) FROM ledger").hasMessageContaining("round(sum(x))");
+    assertThat(sql.run("SELECT sum(x) FROM ledger")).containsExactly("17000000000000.75");
     assertThat(sql.run("SELECT round(sum(x)) FROM ledger")).containsExactly("17000000000001");
   }
 

@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.postgresql.util.PGobject;
 
 /**
  * The value of a parameter in a script, such as {@code decimal 1.50}. The type picks the setter.
@@ -59,6 +60,19 @@ record BoundValue(String type, String text) {
               type.replaceFirst("s$", ""),
               new Timestamp[] {Timestamp.from(instant())});
       case "texts" -> bindArray(statement, number, "text", text.split(",", -1));
+      case "array" -> bindArray(statement, number, typeInText(), valueInText().split(";", -1));
+      case "object" -> {
+        PGobject object = new PGobject();
+        object.setType(typeInText());
+        object.setValue(valueInText());
+        statement.setObject(number, object);
+      }
+      case "decimals" ->
+          bindArray(
+              statement,
+              number,
+              "numeric",
+              Stream.of(text.split(",", -1)).map(BigDecimal::new).toArray(BigDecimal[]::new));
       case "integers" ->
           bindArray(
               statement,
@@ -67,6 +81,15 @@ record BoundValue(String type, String text) {
               Stream.of(text.split(",", -1)).map(Integer::valueOf).toArray(Integer[]::new));
       default -> throw new IllegalArgumentException("no such type of parameter: " + type);
     }
+  }
+
+  /** Reads the first word of a text such as {@code mood sad;ok}. */
+  private String typeInText() {
+    return text.split(" ", 2)[0];
+  }
+
+  private String valueInText() {
+    return text.split(" ", 2)[1];
   }
 
   /** Reads a text such as {@code 2026-01-31T10:00:00Z}, which may be followed by a zone. */

@@ -131,9 +131,8 @@ final class FunctionComparisonIT {
         }
         continue;
       }
-      // Values such as arrays are compared by their texts.
       boolean hasColumn = COLUMNS.contains("as_" + type + " ");
-      String value = hasColumn ? call : "(" + call + ")::text";
+      String value = hasColumn ? call : asText(call, type);
       for (Place place : Place.values()) {
         if (place.takes(function)) {
           // An aggregate has one row, and so no id.
@@ -151,6 +150,16 @@ final class FunctionComparisonIT {
         }
       }
     }
+  }
+
+  /**
+   * Values such as arrays are compared by their texts. Without a dialect, an instant's text has no
+   * offset. So an instant is shown in a zone other than UTC, which tells it from a timestamp.
+   */
+  private static String asText(String call, String type) {
+    return type.equals("timestamptz")
+        ? "((" + call + ") AT TIME ZONE 'Asia/Tokyo')::text"
+        : "(" + call + ")::text";
   }
 
   private static boolean hasFunction(Connection postgres, String name) throws SQLException {

@@ -22,9 +22,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,7 +49,7 @@ final class ParseCountTest {
           "routine\\..*",
           // Steps that parse in order to edit the text.
           "ddl\\.hint\\..*",
-          "syntax\\.DefaultSchema.*",
+          "resolve\\..*",
           // Stages that read the lowered text.
           "lower\\.analytical\\.QueryTranslation#translate",
           "pipeline\\.(LockingCompiler#lockRows|SubqueryLock#.*|StoredNowRules#.*)",
@@ -88,8 +90,11 @@ final class ParseCountTest {
   private final List<String> faults = new ArrayList<>();
   private int parsedOnce;
 
+  /** This one test translates all scripts, so a busy machine needs more than the usual limit. */
   @Test
   @Tag("slow")
+  @Tag("release")
+  @Timeout(value = 45, unit = TimeUnit.MINUTES)
   void statementIsParsedOnceInBothDialects(@TempDir Path directory) throws Exception {
     for (Script script : Script.all()) {
       Path file = directory.resolve(script.name());

@@ -123,6 +123,18 @@ final class PgjdbcValuesIT {
   }
 
   @Test
+  void longDecimalColumnsHaveTheirDeclaredPrecision() throws SQLException {
+    compare(
+        (connection, statement, seen) -> {
+          statement.execute(
+              "CREATE TABLE wallet (a NUMERIC(78,0), b NUMERIC(50,3), c NUMERIC(1000,2), d"
+                  + " NUMERIC(38,2), e NUMERIC)");
+          statement.execute("INSERT INTO wallet VALUES (1, 2, 3, 4, 5)");
+          addRows(statement.executeQuery("SELECT * FROM wallet"), seen);
+        });
+  }
+
+  @Test
   void generatedKeysAreTheChangedRows() throws SQLException {
     compare(
         (connection, statement, seen) -> {

@@ -41,12 +41,20 @@ final class PostgresLoadsDumpIT {
       String queries = Files.readString(SCRIPTS.resolve("portable-queries.sql"));
       List<String> expected = answers(built, queries);
       assertThat(answers(loaded, queries)).isEqualTo(expected);
-      assertThat(expected).filteredOn(answer -> answer.startsWith("error")).hasSize(8);
+      assertThat(expected).filteredOn(answer -> answer.startsWith("error")).hasSize(9);
       assertThat(answers(loaded, "SELECT albumid, twice, cover, anything FROM album ORDER BY 1"))
           .containsExactly(
               "2|4|\\x|1", "3|6|null|1.0", "4|8|null|\\x31", "5000000000|10000000000|\\x00ff|1");
       assertThat(answers(loaded, "SELECT code FROM commented ORDER BY 1"))
           .containsExactly("found", "other");
+      assertThat(answers(loaded, "SELECT name, lo_get(content), plain FROM attachment ORDER BY id"))
+          .containsExactly(
+              "it's a \\ name|\\x00ff|7", "null|\\x61205c2074657874|null", "none|null|null");
+
+      server.psql("postgres", SCRIPTS.resolve("schemas.sql"));
+      server.psql("loaded", SCRIPTS.resolve("schemas-dumped.sql"));
+      String ofSchemas = Files.readString(SCRIPTS.resolve("schemas-queries.sql"));
+      assertThat(answers(loaded, ofSchemas)).isEqualTo(answers(built, ofSchemas));
     }
   }
 

@@ -58,6 +58,8 @@ record PublishedDifferences(Map<String, Map<String, String>> listed) {
     }
     if (asked.prefix().equals("warns") && !asked.isPlain() && answer.message().isEmpty()) {
       lines.add("-- WRONG: no warning");
+    } else if (asked.prefix().equals("quiet") && !answer.message().isEmpty()) {
+      lines.add("-- WRONG: " + answer.message());
     }
     if (!lines.isEmpty()) {
       lines.add(0, asked.title());

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *   <li>{@code fails 23505:} both systems fail with this SQLSTATE
  *   <li>{@code refused 0AL01:} Lockstep fails with this SQLSTATE, and PostgreSQL is not asked
  *   <li>{@code warns:} Lockstep also gives a warning
+ *   <li>{@code quiet:} Lockstep gives no warning
  *   <li>{@code unordered:} the rows are sorted before they are compared
  * </ul>
  *
@@ -44,7 +45,7 @@ record Script(String name, List<String> lines) {
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
-      Pattern.compile("(?:plain )?(?:(fails|refused) (\\w{5})|(warns|unordered)):\\s+");
+      Pattern.compile("(?:plain )?(?:(fails|refused) (\\w{5})|(warns|quiet|unordered)):\\s+");
 
   /**
    * One statement of a script.
@@ -77,6 +78,11 @@ record Script(String name, List<String> lines) {
   static List<Script> chosen() throws IOException {
     String names = System.getProperty("lockstep.scripts");
     return names == null ? all() : read(List.of(names.split(",", -1)));
+  }
+
+  /** Whether the script creates schemas, which only some connections can. */
+  boolean needsRealSchemas() {
+    return name().startsWith("schemas");
   }
 
   static List<Script> all() throws IOException {

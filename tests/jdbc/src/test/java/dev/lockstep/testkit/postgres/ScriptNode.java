@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /** One node, which gives each script an empty database in the standard mode. */
 final class ScriptNode implements AutoCloseable {
-  static final String WITH_DIALECT = "dialect=postgresql";
+  static final String WITH_DIALECT = "dialect=postgresql&longQuotients=true";
   static final String WITHOUT_DIALECT = "sqlMode=standard";
   private static final int DATABASES_AHEAD = 3;
   static final String PATIENCE = "&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
@@ -36,10 +36,10 @@ final class ScriptNode implements AutoCloseable {
   }
 
   void run(Script script, String property, BiConsumer<Case, Answer> answers) throws SQLException {
-    Reading reading = property.equals(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
+    Reading reading = property.startsWith(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
     List<Case> cases = reading == Reading.EXACT ? script.casesWithDialect() : script.cases();
     withEmptyDatabase(
-        property,
+        property + (script.needsRealSchemas() ? "&realSchemas=true" : ""),
         connection ->
             cases.forEach(each -> answers.accept(each, Answer.of(connection, each, reading))));
   }

@@ -21,10 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@link Script}s that often update, delete or lock rows under {@code
- * dialect=postgresql15}, which rewrites the writes of a transaction. Each write gets a transaction
- * of its own, and an advisory lock makes every second commit a certified one. The answers must be
- * the recorded ones.
+ * Runs the {@link Script}s under {@code dialect=postgresql15}, which rewrites the writes of a
+ * transaction. Each write gets a transaction of its own, and an advisory lock makes every second
+ * commit a certified one. The answers must be the recorded ones.
  */
 @Tag("slow")
 @ExtendWith(InUtc.class)
@@ -32,13 +31,11 @@ final class ScriptsInTransactionsIT {
   /** Some scripts go on after a refusal inside their own transaction. */
   private static final String PROPERTIES = "dialect=postgresql15&autosave=always";
 
-  /** Scripts with fewer updates, deletes and locks are left out, to save time. */
-  private static final int SEARCHES_MIN = 5;
+  /** This script expects a search path without real schemas. */
+  private static final String FOR_OLDER_URLS = "hints";
 
-  private static final Pattern SEARCHES =
-      Pattern.compile("(?i)^(UPDATE|DELETE|MERGE)\\b|\\bFOR (UPDATE|SHARE)\\b");
   private static final Pattern WRITES =
-      Pattern.compile("(?i)^(INSERT|WITH|CALL|DO)\\b|" + SEARCHES.pattern());
+      Pattern.compile("(?i)^(INSERT|UPDATE|DELETE|MERGE|WITH|CALL|DO)\\b|\\bFOR (UPDATE|SHARE)\\b");
   private static final Pattern BEGINS =
       Pattern.compile("(?i)^(BEGIN|START TRANSACTION)\\b|; *BEGIN *;");
   private static final Pattern ENDS = Pattern.compile("(?i)(^|; *)(COMMIT|ROLLBACK) *(;|$)|^END$");
@@ -66,11 +63,7 @@ final class ScriptsInTransactionsIT {
   }
 
   static Stream<Script> scripts() throws IOException {
-    return Script.chosen().stream()
-        .filter(
-            script ->
-                script.cases().stream().filter(each -> has(each, SEARCHES)).count()
-                    >= SEARCHES_MIN);
+    return Script.chosen().stream().filter(script -> !script.name().equals(FOR_OLDER_URLS));
   }
 
   @ParameterizedTest(allowZeroInvocations = true)

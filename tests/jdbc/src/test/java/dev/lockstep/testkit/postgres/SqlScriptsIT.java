@@ -53,14 +53,23 @@ final class SqlScriptsIT {
     boolean inAll = "all".equals(System.getProperty("lockstep.zones"));
     for (Zone zone : inAll ? List.of(Zone.values()) : script.zones()) {
       zone.enter();
-      node.run(
-          script,
-          ScriptNode.WITH_DIALECT,
-          (asked, answer) -> unexpected.addAll(known.unexpected(asked, zone, answer)));
+      for (String properties : propertiesFor(script)) {
+        node.run(
+            script,
+            properties,
+            (asked, answer) -> unexpected.addAll(known.unexpected(asked, zone, answer)));
+      }
     }
     REPORT.addAll(unexpected);
 
     assertThat(String.join("\n", unexpected)).as("unexpected answers").isEmpty();
+  }
+
+  /** A script about the catalog must hold for both forms of an OID. */
+  private static List<String> propertiesFor(Script script) {
+    return script.name().contains("pg-catalog")
+        ? List.of(ScriptNode.WITH_DIALECT, ScriptNode.WITH_DIALECT + "&numericOids=true")
+        : List.of(ScriptNode.WITH_DIALECT);
   }
 
   @Test

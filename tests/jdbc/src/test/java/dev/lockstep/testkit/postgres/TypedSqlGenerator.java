@@ -120,7 +120,8 @@ final class TypedSqlGenerator {
                   + " '%');(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b);(#d = #t);(#d <="
                   + " #d);(#b = #b);($q > a);(a / 3 * 3 = a);(h = 'ab ');(h IN ('ab', ''));(k *"
                   + " 4611686018427387904 > i);($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT"
-                  + " FROM $n);($i = ANY ($a));($i < ALL ($a));($a @> $a);($a && $a);($a = $a);($j"
+                  + " FROM $n);($i = ANY (($a)::int[]));($i < ALL (($a)::int[]));"
+                  + "($a @> $a);($a && $a);($a = $a);($j"
                   + " @> $j);($j = $j);jsonb_exists($j, #k);($e < $e);($e = 'ok');($e BETWEEN 'ok'"
                   + " AND $e);($e IN ($e, 'glad'))"));
 

@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.StatementRanges;
+import dev.lockstep.sql.file.TableStatistics;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.pipeline.StatementCompiler;
 import dev.lockstep.sql.pipeline.TextAnalysis;
@@ -11,6 +12,7 @@ import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.index.InvertedIndexes;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.TypedValues;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.sqlite.ProgressHandler;
 
 /** A database in the standard mode without a node, which translates with and without the rules. */
@@ -49,6 +52,7 @@ final class Database implements AutoCloseable {
     writer = SqliteWriter.open(file);
     writer.offerSequences();
     writer.offerAllFunctions();
+    writer.offerFeedFunctions();
     writer.beginStatement(0, 0, 0);
     SqlMode.markStandard(writer.connection());
     writer.control("BEGIN");
@@ -67,6 +71,7 @@ final class Database implements AutoCloseable {
     for (AnalyzedStatement statement : analyze(sql, Set.of()).statements()) {
       execute(statement.sql(), converted(statement, values), new ArrayList<>());
       if (statement.kind() == StatementKind.DDL) {
+        new InvertedIndexes(writer).reconcile();
         compilers.clear();
       }
     }
@@ -77,7 +82,7 @@ final class Database implements AutoCloseable {
       throws StatementException, SQLException, InvalidValueException {
     AnalyzedStatement general = analyze(sql, disabled).statements().get(0);
     Object[] row = converted(general, values);
-    AnalyzedStatement chosen = general.chosenFor(List.<Object[]>of(row));
+    AnalyzedStatement chosen = general.chosenFor(List.<Object[]>of(row), /* isStep= */ false);
     List<String> labels = new ArrayList<>();
     writer.control("SAVEPOINT attempt");
     steps = 0;
@@ -90,6 +95,29 @@ final class Database implements AutoCloseable {
       writer.control("ROLLBACK TO attempt");
       writer.control("RELEASE attempt");
     }
+  }
+
+  /** Returns the SQL that runs for a statement without parameters in a transaction. */
+  String asStep(String sql) throws StatementException, SQLException {
+    AnalyzedStatement general = analyze(sql, Set.of()).statements().get(0);
+    return general.chosenFor(List.<Object[]>of(new Object[0]), /* isStep= */ true).sql();
+  }
+
+  /** Returns the steps of SQLite's plan for a lowered statement. */
+  List<String> plan(String sql) throws SQLException {
+    return execute("EXPLAIN QUERY PLAN " + sql, new Object[0], new ArrayList<>()).stream()
+        .map(row -> row.substring(row.lastIndexOf(" | ") + 3))
+        .toList();
+  }
+
+  /** Stores statistics by which a table without an index is large. */
+  void pretendLarge(String table) throws SQLException {
+    TableStatistics large =
+        new TableStatistics(table, new TreeMap<>(Map.of("", List.of(100_000L))));
+    for (String sql : large.definitions()) {
+      execute(sql, new Object[0], new ArrayList<>());
+    }
+    compilers.clear();
   }
 
   /** Returns the key ranges that a lowered statement reads. */

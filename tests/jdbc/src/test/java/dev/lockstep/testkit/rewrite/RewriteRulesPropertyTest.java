@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.rewrite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.testkit.rewrite.Cases.Case;
@@ -33,6 +34,7 @@ final class RewriteRulesPropertyTest {
       for (Case step : cases.setup()) {
         database.run(step.sql(), step.row());
       }
+      database.pretendLarge("parent");
       Random random = new Random(seed);
       for (Case asked : cases.statements(Integer.getInteger("lockstep.rewrite.rounds", 10))) {
         ZoneId zone = ZONES.get(random.nextInt(ZONES.size()));
@@ -66,12 +68,54 @@ final class RewriteRulesPropertyTest {
                 "date_trunc('week', tz) = '2024-04-01'",
                 "date_trunc('month', tz) = '2024-03-01'",
                 "date_trunc('quarter', tz) = '2024-07-01'",
+                "tz + interval '1 month' < '2024-03-01'",
+                "tz - interval '1 month' >= '2024-02-29'",
+                "tz + interval '7 months -47 hours' BETWEEN '2024-09-30' AND '2024-10-01'",
+                "'2024-03-31' > tz - interval '3 days 23 hours'",
                 "extract(year FROM tz) = 2024")) {
           Case asked = new Case("SELECT tz FROM event WHERE " + condition, List.of());
 
           assertThat(compare(database, asked)).as(condition).contains(RewriteRule.DATE_RANGE);
         }
       }
+    }
+  }
+
+  /** Generated rows seldom lie at the hour in which a zone's day begins. */
+  @Test
+  void localDayIsRightAtEachHalfHour(@TempDir Path directory) throws Exception {
+    try (Database database = new Database(directory.resolve("data.db"))) {
+      database.run("CREATE TABLE event (tz TIMESTAMPTZ)");
+      database.run(
+          "INSERT INTO event SELECT day::timestamptz + n * interval '30 minutes'"
+              + " FROM generate_series(0, 47) AS n, (VALUES ('1800-01-01'), ('1945-07-01'),"
+              + " ('2026-01-01'), ('2026-07-01')) AS days (day)");
+      for (String zone :
+          List.of("America/St_Johns", "Europe/Berlin", "Europe/London", "Asia/Kolkata", "UTC+3")) {
+        String sql = "SELECT tz, (tz AT TIME ZONE '%s')::date FROM event".formatted(zone);
+
+        assertThat(compare(database, new Case(sql, List.of()))).contains(RewriteRule.LOCAL_DAY);
+      }
+    }
+  }
+
+  /** The generated statements round their quotients, since PostgreSQL prints more zeros. */
+  @Test
+  void shortQuotientsKeepAllDigits(@TempDir Path directory) throws Exception {
+    try (Database database = new Database(directory.resolve("data.db"))) {
+      database.run("CREATE TABLE line (id INT, p NUMERIC(11,2), q INT)");
+      database.run(
+          "INSERT INTO line SELECT n, (n * 7919 % 2001 - 1000) * 999999.99 / (1 + n % 3 * 9999),"
+              + " nullif(n % 33 - 16, 0) FROM generate_series(1, 600) AS n");
+      String sql =
+          "SELECT min(p / q), max(p / q), sum(p / q), avg(p / q) FROM line GROUP BY id % 200";
+
+      assertThat(compare(database, new Case(sql, List.of())))
+          .contains(RewriteRule.INTEGER_ARITHMETIC);
+
+      database.run("INSERT INTO line VALUES (0, 1, 0)");
+      assertThatThrownBy(() -> database.attempt(Set.of(), sql))
+          .hasMessageContaining("division by zero");
     }
   }
 

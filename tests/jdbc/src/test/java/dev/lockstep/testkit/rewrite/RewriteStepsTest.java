@@ -85,6 +85,9 @@ final class RewriteStepsTest {
           DATE_RANGE # WHERE (seen AT TIME ZONE 'Asia/Tokyo')::date = ? # 2026-01-20
           DATE_RANGE # WHERE date_trunc('month', seen) = ? # 2026-02-01
           DATE_RANGE # WHERE extract(year FROM seen) < ? # 2025
+          DATE_RANGE # WHERE seen + interval '1 month 2 days' < ? # 2026-02-20
+          EXISTS_FIRST # WHERE EXISTS (SELECT 1 FROM job WHERE id = j.owner AND lower(mail) = ?) # job 7.
+          EXISTS_FIRST # WHERE EXISTS (SELECT 1 FROM job WHERE other = j.owner AND id = ?) AND priority > 0 # 7
           INDEXED_EXPRESSION # WHERE lower(name) = ? # job 7.
           INDEXED_EXPRESSION # WHERE name::text = ? # Job 7.
           INDEXED_EXPRESSION # WHERE id::bigint = ? # 7
@@ -111,6 +114,23 @@ final class RewriteStepsTest {
       quoteCharacter = '"',
       textBlock =
           """
+          BOTH_ENDS # SELECT max(id) - min(id) FROM job
+          BOTH_ENDS # SELECT min(seen), max(name) FROM job
+          BOTH_ENDS # SELECT min(priority), max(priority) FROM job WHERE state = 'done'
+          FIRST_GROUPS # SELECT DISTINCT ON (owner) * FROM job ORDER BY owner, price DESC LIMIT 5
+          FIRST_GROUPS # SELECT DISTINCT ON (owner) id FROM job WHERE other > 4 ORDER BY owner DESC, created DESC LIMIT 5 OFFSET 5
+          """)
+  void queryDoesNotGrowWithTheTable(RewriteRule rule, String sql) throws Exception {
+    assertThat(growth(Set.of(), sql)).isLessThan(1.3);
+    assertThat(growth(Set.of(rule), sql)).isGreaterThan(FACTOR / 2.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '"',
+      textBlock =
+          """
           TEMPORARY_INDEX # SELECT id FROM job o WHERE NOT EXISTS (SELECT * FROM job WHERE other = o.id)
           TEMPORARY_INDEX # SELECT id FROM job o WHERE NOT EXISTS (SELECT 1 FROM job WHERE state = 'new' AND other = o.id AND 9 / id < 9)
           TEMPORARY_INDEX # SELECT owner, (SELECT count(*) FROM job WHERE other = o.owner) FROM job o GROUP BY owner
@@ -129,10 +149,19 @@ final class RewriteStepsTest {
   @ValueSource(
       strings = {
         "SELECT id FROM job o WHERE NOT EXISTS (SELECT 1 FROM job WHERE owner = o.id)",
-        "SELECT id FROM job o WHERE EXISTS (SELECT 1 FROM job WHERE other = o.id)",
+        "SELECT id FROM job o WHERE EXISTS (SELECT 1 FROM job WHERE other = o.id AND 9 / id < 9)",
+        "SELECT id FROM job o WHERE EXISTS (SELECT 1 FROM job WHERE owner = o.id AND name = 'a')",
+        "SELECT id FROM job o WHERE owner = 3 AND EXISTS"
+            + " (SELECT 1 FROM job WHERE id = o.owner AND state = 'done')",
+        "SELECT min(id), max(other) FROM job",
+        "SELECT min(id), max(id), count(*) FROM job",
+        "SELECT min(id), max(id) FROM job WHERE other = 4",
+        "SELECT DISTINCT ON (other) id FROM job ORDER BY other, id LIMIT 5",
+        "SELECT DISTINCT ON (owner) id FROM job WHERE name = 'a' ORDER BY owner, id LIMIT 5",
+        "SELECT DISTINCT ON (owner) random() FROM job ORDER BY owner, id LIMIT 5",
         "SELECT (SELECT count(*) FROM job WHERE other = o.id) FROM job o WHERE id = 8",
         "SELECT id FROM job o WHERE NOT EXISTS (SELECT 1 FROM job WHERE other = o.id AND rowid >"
-            + " 1)",
+            + " o.id)",
         "SELECT id FROM job WHERE name LIKE '%' || 'ob' || '%'",
         "SELECT id FROM job WHERE owner = 3 ORDER BY created, id LIMIT 5",
         "SELECT id FROM job WHERE state = 'done' AND owner = 3 ORDER BY priority, created LIMIT 5",

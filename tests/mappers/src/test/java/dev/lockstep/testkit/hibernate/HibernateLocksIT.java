@@ -46,7 +46,7 @@ final class HibernateLocksIT extends HibernateOnNodes {
                   .setLockMode(LockModeType.PESSIMISTIC_WRITE)
                   .getSingleResult();
           assertThat(ann.name).isEqualTo("ann");
-          // Hibernate's value for rows that are to be left out.
+          // Hibernate's lock timeout -2 means SKIP LOCKED.
           assertThat(names(-2)).containsExactly("bob");
           CompletableFuture.runAsync(
                   () ->

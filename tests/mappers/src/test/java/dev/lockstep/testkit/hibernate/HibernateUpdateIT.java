@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 /** What {@code hibernate.hbm2ddl.auto} does with tables that are there. */
 @Tag("slow")
 final class HibernateUpdateIT extends HibernateOnNodes {
-  /** An entity as it was. */
+  /** The entity before the change. */
   @Entity(name = "Bill")
   @Table(name = "bill")
   static class Before {
     @Id long id;
   }
 
-  /** The same with more columns. */
+  /** The same entity with more columns. */
   @Entity(name = "Bill")
   @Table(name = "bill", uniqueConstraints = @UniqueConstraint(columnNames = {"book", "page"}))
   static class After {

@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
@@ -79,6 +80,40 @@ final class FlywayPostgresScriptsIT {
       }
       flyway.clean();
       assertThat(flyway.info().applied()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void buildsAnIndexConcurrentlyOutsideATransactionWithTheDialect(
+      boolean hasDialect, @TempDir Path data, @TempDir Path scripts) throws Exception {
+    Files.writeString(
+        scripts.resolve("V1__note.sql"),
+        "CREATE TABLE note (a INT, b INT); INSERT INTO note VALUES (1, 1), (2, 1);");
+    Files.writeString(
+        scripts.resolve("V2__indexes.sql"),
+        """
+        DROP INDEX CONCURRENTLY IF EXISTS note_a;
+        CREATE INDEX CONCURRENTLY note_a ON note (a);
+        -- This one fails.
+        create unique index concurrently note_b ON note (b);
+        """);
+    try (LocalCluster node = LocalCluster.start(data, 1);
+        Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+        Statement statement = connection.createStatement()) {
+      Flyway flyway =
+          Flyway.configure()
+              .dataSource(node.jdbcUrl() + (hasDialect ? "?dialect=postgresql15" : ""), null, null)
+              .locations("filesystem:" + scripts)
+              .load();
+
+      assertThatThrownBy(flyway::migrate).hasMessageContaining("23505");
+
+      // If the migration had run in a transaction, the first index would have been rolled back.
+      try (ResultSet row =
+          statement.executeQuery("SELECT 1 FROM pg_class WHERE relname = 'note_a'")) {
+        assertThat(row.next()).isEqualTo(hasDialect);
+      }
     }
   }
 }

@@ -36,6 +36,8 @@ final class FlywayRoutinesIT {
       CREATE VIEW few AS SELECT n FROM item;
       CREATE FUNCTION all_few() RETURNS SETOF few LANGUAGE sql AS 'SELECT * FROM few;';
       INSERT INTO item (n) VALUES (1);
+      CREATE MATERIALIZED VIEW kept AS SELECT n FROM few;
+      CREATE MATERIALIZED VIEW also_kept AS SELECT twice(n) AS n FROM kept;
       """;
 
   @Test

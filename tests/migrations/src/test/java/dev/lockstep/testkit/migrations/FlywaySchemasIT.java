@@ -6,8 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,8 +24,72 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("flyway")
 @Tag("slow")
 final class FlywaySchemasIT {
+  private static final String REAL = "?dialect=postgresql15";
+
   @Test
-  void cleansASchemaOfItsOwnButNoOtherApplication(@TempDir Path data, @TempDir Path scripts)
+  void migratesAndCleansOnlyItsOwnSchemas(@TempDir Path data, @TempDir Path scripts)
+      throws Exception {
+    Files.writeString(
+        scripts.resolve("V1__note.sql"),
+        """
+        CREATE TYPE mood AS ENUM ('fine');
+        CREATE TABLE note (id serial PRIMARY KEY, body text, mood mood);
+        CREATE FUNCTION notes() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM note';
+        CREATE VIEW bodies AS SELECT body FROM note;
+        INSERT INTO note (body) VALUES ('${flyway:defaultSchema}');
+        """);
+    try (LocalCluster node = LocalCluster.start(data, 1);
+        Connection connection = DriverManager.getConnection(node.jdbcUrl() + REAL);
+        Statement sql = connection.createStatement()) {
+      Function<String, FluentConfiguration> managing =
+          schemas ->
+              Flyway.configure()
+                  .dataSource(node.jdbcUrl() + REAL, null, null)
+                  .locations("filesystem:" + scripts)
+                  .schemas(schemas.split(","))
+                  .cleanDisabled(false);
+      sql.execute("CREATE SCHEMA kept");
+      for (String schemas : List.of("north,audit", "public", "kept")) {
+        assertThat(managing.apply(schemas).load().migrate().migrationsExecuted).isOne();
+        assertThat(managing.apply(schemas).load().migrate().migrationsExecuted).isZero();
+      }
+      assertThat(managing.apply("x,south").defaultSchema("south").load().migrate().success)
+          .isTrue();
+      assertThat(texts(sql, "SELECT body FROM north.bodies UNION ALL SELECT body FROM south.note"))
+          .containsExactly("north", "south");
+      assertThatThrownBy(managing.apply("absent").createSchemas(false).load()::migrate)
+          .hasMessageContaining("absent");
+      assertThatThrownBy(
+              managing.apply("kept").dataSource(node.jdbcUrl(), null, null).load()::migrate)
+          .hasMessageContaining("realSchemas=true");
+      // This is how the plug-ins of version 0.4 clean.
+      assertThatThrownBy(() -> sql.execute("DROP VIEW IF EXISTS main.\"lockstep_schema_kept\""))
+          .hasMessageContaining("would drop the schema kept");
+
+      for (String schemas : List.of("north,audit", "public", "kept")) {
+        managing.apply(schemas).load().clean();
+      }
+
+      assertThat(texts(sql, "SELECT nspname FROM pg_namespace WHERE nspname !~ '_' ORDER BY 1"))
+          .containsExactly("kept", "public", "south", "x");
+      assertThat(texts(sql, "SELECT schemaname || '.' || tablename FROM pg_tables ORDER BY 1"))
+          .containsExactly("south.flyway_schema_history", "south.note");
+      assertThat(managing.apply("kept").load().migrate().migrationsExecuted).isOne();
+    }
+  }
+
+  private static List<String> texts(Statement sql, String query) throws SQLException {
+    List<String> texts = new ArrayList<>();
+    try (ResultSet rows = sql.executeQuery(query)) {
+      while (rows.next()) {
+        texts.add(rows.getString(1));
+      }
+    }
+    return texts;
+  }
+
+  @Test
+  void cleansASecondNameOfItsOwnButNoOtherApplication(@TempDir Path data, @TempDir Path scripts)
       throws Exception {
     Files.writeString(
         scripts.resolve("V1__note.sql"),
@@ -26,7 +98,7 @@ final class FlywaySchemasIT {
       Function<String, Flyway> managing =
           schema ->
               Flyway.configure()
-                  .dataSource(node.jdbcUrl() + "?dialect=postgresql15", null, null)
+                  .dataSource(node.jdbcUrl() + "?dialect=postgresql", null, null)
                   .locations("filesystem:" + scripts)
                   .schemas(schema)
                   .cleanDisabled(false)
@@ -34,7 +106,7 @@ final class FlywaySchemasIT {
       assertThat(managing.apply("app").migrate().migrationsExecuted).isOne();
 
       managing.apply("other").clean();
-      assertThatThrownBy(managing.apply("other")::migrate).hasMessageContaining("CREATE DATABASE");
+      assertThatThrownBy(managing.apply("other")::migrate).hasMessageContaining("realSchemas=true");
       assertThatThrownBy(managing.apply("public")::clean)
           .hasMessageContaining("also the schema app");
       assertThat(managing.apply("app").migrate().migrationsExecuted).isZero();

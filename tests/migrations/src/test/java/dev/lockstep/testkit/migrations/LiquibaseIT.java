@@ -94,7 +94,7 @@ final class LiquibaseIT {
     forgetWhatIsUpToDate();
   }
 
-  /** Liquibase remembers it by URL. */
+  /** Clears Liquibase's cache of which databases are up to date, which it keeps by URL. */
   private static void forgetWhatIsUpToDate() {
     Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
   }
@@ -183,7 +183,7 @@ final class LiquibaseIT {
     }
   }
 
-  /** In the middle of a change set, which is one transaction, between two of its changes. */
+  /** The leader is lost between two changes of one change set, which is one transaction. */
   @Test
   void anUpdateGoesOnOverTheLossOfALeader() throws Exception {
     List<String> killed = new ArrayList<>();
@@ -207,7 +207,7 @@ final class LiquibaseIT {
     assertThat(strings("SELECT name FROM customer")).containsExactly("Bob");
   }
 
-  /** Kills it and starts it again as soon as there is another one. */
+  /** Kills the leader, and restarts it once another node leads. */
   private void replaceLeader() {
     String leader = nodes.awaitLeader(PATIENCE);
     nodes.kill(leader);
@@ -318,8 +318,8 @@ final class LiquibaseIT {
   }
 
   /**
-   * Liquibase has one object for the updates of all threads. When one of them gets the lock, it
-   * notes there that the lock is taken, and another that looks just then does not ask for it.
+   * Liquibase shares one update step between all threads. A thread that gets the lock records that
+   * in the step, and another thread that reads the flag just then does not ask for the lock.
    */
   @Test
   void nobodyUpdatesWithAnotherThreadsLock() throws Exception {
@@ -357,7 +357,7 @@ final class LiquibaseIT {
     assertThat(executed()).isEqualTo(CHANGE_SETS);
   }
 
-  /** A connection that calls before anything is done with it. */
+  /** Returns a connection that runs {@code call} before each of its methods. */
   private static Connection calledBack(Connection real, Callable<?> call) {
     return (Connection)
         Proxy.newProxyInstance(
@@ -373,7 +373,10 @@ final class LiquibaseIT {
             });
   }
 
-  /** Whether this thread does so without the lock, before it asks for it. */
+  /**
+   * Whether this thread is in Liquibase's fast check for pending changes, which runs before it asks
+   * for the lock.
+   */
   private static boolean looksForWhatIsToDo() {
     return Arrays.stream(Thread.currentThread().getStackTrace())
         .anyMatch(frame -> frame.getClassName().equals(FastCheckService.class.getName()));

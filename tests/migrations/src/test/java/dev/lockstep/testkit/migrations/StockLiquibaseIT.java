@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
 import liquibase.Liquibase;
 import liquibase.command.CommandScope;
 import liquibase.database.core.PostgresDatabase;
@@ -98,12 +100,46 @@ final class StockLiquibaseIT {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void worksInItsDefaultSchemaAndDropsNoOther(@TempDir Path data) throws Exception {
+    Files.writeString(scripts.resolve("log.yaml"), CHANGE_LOG);
+    try (LocalCluster node = LocalCluster.start(data, 1);
+        Connection connection = connect(node);
+        Statement sql = connection.createStatement()) {
+      sql.execute("CREATE SCHEMA north; CREATE SCHEMA south");
+      for (String schema : List.of("public", "north", "south")) {
+        try (Liquibase liquibase = open(node)) {
+          liquibase.getDatabase().setDefaultSchemaName(schema);
+          liquibase.getDatabase().rollback();
+          liquibase.update();
+        }
+      }
+      try (Liquibase liquibase = open(node)) {
+        liquibase.getDatabase().setDefaultSchemaName("north");
+        liquibase.dropAll();
+      }
+      // Without the dialect, the extension takes over.
+      try (Liquibase liquibase = open(DriverManager.getConnection(node.jdbcUrl()))) {
+        liquibase.dropAll();
+      }
+
+      assertThat(ComparableRows.of(connection, "SELECT DISTINCT relnamespace FROM pg_class"))
+          .hasSize(1);
+      assertThat(ComparableRows.of(connection, "SELECT name FROM south.short_names")).hasSize(1);
+    }
+  }
+
   private static Connection connect(LocalCluster node) throws Exception {
     return DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql15");
   }
 
   private Liquibase open(LocalCluster node) throws Exception {
+    return open(connect(node));
+  }
+
+  private Liquibase open(Connection connection) throws Exception {
     return new Liquibase(
-        "log.yaml", new DirectoryResourceAccessor(scripts), new JdbcConnection(connect(node)));
+        "log.yaml", new DirectoryResourceAccessor(scripts), new JdbcConnection(connection));
   }
 }

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   private static final long IDLE_SECONDS = 5;
 
   private final LocalSnapshotStorage storage;
+  private final SnapshotThrottle throttle;
   private final BooleanSupplier trusted;
   private final StoredSnapshot stored;
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -54,6 +56,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
       StoredSnapshot stored) {
     super(storage, throttle, address, options, path);
     this.storage = storage;
+    this.throttle = throttle;
     this.trusted = trusted;
     this.stored = stored;
   }
@@ -77,6 +80,16 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     return trusted.getAsBoolean()
         ? stored.damage()
         : "the state of the member that was asked for its snapshot is wrong";
+  }
+
+  /** Waits until the rate limit allows these bytes. Returns false if this member stops. */
+  boolean awaitTurn(long bytes) {
+    return throttle == null || throttle.throttledByThroughput(bytes) > 0;
+  }
+
+  /** Returns the file with this name, or null if the snapshot does not list it. */
+  Path file(String name) {
+    return getFileMeta(name) == null ? null : Path.of(getPath(), name);
   }
 
   StoredSnapshot stored() {

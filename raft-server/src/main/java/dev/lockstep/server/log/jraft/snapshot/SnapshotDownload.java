@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class SnapshotDownload extends SnapshotCopier {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownload.class);
 
-  private static final int PIECE_BYTES = 128 << 10;
+  private static final int PIECE_BYTES = SnapshotPiece.BYTES_MAX;
   private static final int PIECES_IN_FLIGHT_MAX = 8;
   private static final int PAUSE_MILLIS = 250;
 

@@ -10,13 +10,6 @@ import java.io.IOException;
  * tenth of a 64 MiB/s limit.
  */
 public final class SnapshotRateLimiter implements SnapshotThrottle {
-  /**
-   * The size of the chunks in which SOFAJRaft transfers a snapshot. No request is charged more than
-   * this against the rate limit. Without the cap, the request for a snapshot's file list would
-   * stall the transfer, because it asks for an unlimited number of bytes.
-   */
-  private static final long PIECE_BYTES_MAX = 128 << 10;
-
   private final TransferThrottle throttle;
 
   public SnapshotRateLimiter(TransferThrottle throttle) {
@@ -26,7 +19,8 @@ public final class SnapshotRateLimiter implements SnapshotThrottle {
   @Override
   public long throttledByThroughput(long bytes) {
     try {
-      throttle.pass(Math.min(bytes, PIECE_BYTES_MAX));
+      // A request may ask for any number of bytes, but gets one piece at most.
+      throttle.pass(Math.min(bytes, SnapshotPiece.BYTES_MAX));
       return bytes;
     } catch (IOException e) {
       // The member is stopping, so reject the chunk.

@@ -2,12 +2,13 @@ package dev.lockstep.server.log.jraft.snapshot;
 
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
-import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
 /**
@@ -27,22 +28,33 @@ public final class SnapshotRequests extends GetFileRequestProcessor {
     }
     String refusal = snapshot.refusal();
     if (!refusal.isEmpty()) {
-      return RpcFactoryHelper.responseFactory()
-          .newResponse(GetFileResponse.getDefaultInstance(), RaftError.EPERM, "%s", refusal);
+      return error(RaftError.EPERM, refusal);
     }
-    Message answer = super.processRequest(request, done);
     if (request.getFilename().equals(RemoteSnapshot.MANIFEST)) {
       snapshot.stored().downloadBegins();
-    } else if (isReadError(answer)) {
-      snapshot.stored().requestCheck();
-    } else if (answer instanceof GetFileResponse piece && piece.getEof()) {
-      snapshot.stored().fileSent();
+      return super.processRequest(request, done);
     }
-    return answer;
+    Path file = snapshot.file(request.getFilename());
+    if (file == null || request.getOffset() < 0 || request.getCount() <= 0) {
+      return error(RaftError.EREQUEST, "the snapshot has no such piece");
+    }
+    if (!snapshot.awaitTurn(request.getCount())) {
+      return error(RaftError.EAGAIN, "the node stops");
+    }
+    try {
+      GetFileResponse piece = SnapshotPiece.read(file, request.getOffset(), request.getCount());
+      if (piece.getEof()) {
+        snapshot.stored().fileSent();
+      }
+      return piece;
+    } catch (IOException e) {
+      snapshot.stored().requestCheck();
+      return error(RaftError.EIO, file + " cannot be read: " + e.getMessage());
+    }
   }
 
-  private static boolean isReadError(Message answer) {
-    return answer instanceof ErrorResponse error
-        && error.getErrorCode() == RaftError.EIO.getNumber();
+  private static Message error(RaftError code, String reason) {
+    return RpcFactoryHelper.responseFactory()
+        .newResponse(GetFileResponse.getDefaultInstance(), code, "%s", reason);
   }
 }

@@ -94,7 +94,10 @@ final class VoteFileTest {
     assertThat(votes.getVotedFor()).isEqualTo(SELF);
   }
 
-  /** Else a member alone takes itself for elected, finds that it does not stand, and fails. */
+  /**
+   * Otherwise a sole member considers itself elected, finds that it is no longer a candidate, and
+   * fails.
+   */
   @Test
   void voteThatComesWhenTheTimeForTheElectionIsOverDoesNotCount() throws Exception {
     state = State.STATE_FOLLOWER;
@@ -142,7 +145,7 @@ final class VoteFileTest {
     Files.writeString(file(), "lockstep-vote 1\n5\n127.0.0.1:7411\n674eec2e\n");
     votes = openedIn(storage);
     assertThat(votes.getTerm()).isEqualTo(5);
-    // Nothing can be written there.
+    // A directory in its place makes it impossible to create the new file.
     Files.createDirectory(file().resolveSibling(VoteFile.NAME + ".new"));
 
     assertThat(votes.setTermAndVotedFor(10, PeerId.emptyPeer())).isTrue();

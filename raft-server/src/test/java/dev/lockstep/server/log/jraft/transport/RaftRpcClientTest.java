@@ -124,7 +124,7 @@ final class RaftRpcClientTest {
         .build();
   }
 
-  /** Whose executor takes nothing any more. */
+  /** A callback whose executor rejects all tasks. */
   private record FullQueue(CompletableFuture<Thread> end) implements InvokeCallback {
     @Override
     public void complete(Object result, Throwable cause) {

@@ -1,9 +1,0 @@
-package dev.lockstep.cli.importer.csv;
-
-/**
- * A column of the target table.
- *
- * @param type as declared; may be empty
- * @param isRequired whether the column is NOT NULL or part of the primary key
- */
-record TableColumn(String name, String type, boolean isRequired) {}

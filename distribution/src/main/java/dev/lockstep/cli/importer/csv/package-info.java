@@ -1,2 +1,0 @@
-/** Imports CSV files: detects their layout, and how they spell numbers and dates. */
-package dev.lockstep.cli.importer.csv;

@@ -1,2 +1,0 @@
-/** Detects the dialect of an SQL file, and tokenizes PostgreSQL and MySQL dumps. */
-package dev.lockstep.cli.importer.dialect;

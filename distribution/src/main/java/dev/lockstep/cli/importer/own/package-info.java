@@ -1,2 +1,0 @@
-/** Imports the scripts of {@code lockstep dump}, which need no translation. */
-package dev.lockstep.cli.importer.own;

@@ -1,2 +1,0 @@
-/** Imports SQL files: splits them into statements, and executes these. */
-package dev.lockstep.cli.importer.script;

@@ -1,0 +1,12 @@
+INSERT INTO billing.bill (payer, amount) VALUES (1, 50) RETURNING id, number, state;
+INSERT INTO billing.payer (iban) VALUES ('DE2') RETURNING id;
+INSERT INTO billing.bill (payer) VALUES (9);
+INSERT INTO billing.bill (number) VALUES (100);
+INSERT INTO billing.bill (amount) VALUES (-1);
+SELECT * FROM billing.owed ORDER BY amount;
+SELECT * FROM accounts;
+SELECT * FROM "Old Books"."Bill" ORDER BY id;
+SELECT obj_description('billing.bill'::regclass, 'pg_class');
+SELECT schemaname, indexname FROM pg_indexes WHERE schemaname IN ('billing', 'Old Books') ORDER BY 2;
+SELECT sequencename FROM pg_sequences WHERE schemaname = 'billing' ORDER BY 1;
+SELECT nspname FROM pg_namespace WHERE nspname = 'unused';

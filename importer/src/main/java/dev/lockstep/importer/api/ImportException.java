@@ -1,0 +1,27 @@
+package dev.lockstep.importer.api;
+
+/** An import ended early; the message says where in the source, why, and what has taken effect. */
+public final class ImportException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  public ImportException(String message) {
+    super(message);
+  }
+
+  public ImportException(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /**
+   * Returns an exception whose message adds the file position and says that nothing was imported.
+   */
+  public ImportException at(SourcePosition place) {
+    return new ImportException(place + ": " + getMessage() + "; nothing was imported", this);
+  }
+
+  /** Returns the message for an object that an import would create, and that the target has. */
+  public static String exists(String kind, String name) {
+    return "the database already has the %s %s; nothing was imported. Import into a new database, or drop the %1$s first"
+        .formatted(kind, name);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.importer.dumpformat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.lockstep.importer.api.ImportException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+
+/** The first line of a dump, which names its format and SQL mode, and its last line. */
+public final class DumpFrame {
+  static final String LAST_LINE = "-- The dump is complete.";
+
+  private static final String TITLE = "-- Lockstep database dump, ";
+  private static final int FORMAT = 1;
+  private static final int LINE_BYTES_MAX = 100;
+
+  private DumpFrame() {}
+
+  static String firstLine(boolean isStandardMode) {
+    return TITLE + "format " + FORMAT + ", SQL mode " + (isStandardMode ? "standard" : "sqlite");
+  }
+
+  /** Whether {@code lockstep dump} has written this file. */
+  public static boolean isDump(Path file) throws IOException {
+    return head(file).startsWith(TITLE);
+  }
+
+  /** Whether the dump is one of the standard mode. Throws if it has a later format. */
+  public static boolean isStandardMode(Path file) throws IOException, ImportException {
+    String line = head(file).lines().findFirst().orElse("");
+    if (!line.equals(firstLine(true)) && !line.equals(firstLine(false))) {
+      throw new ImportException(
+          file + " has a format that only a later version can read; nothing was imported");
+    }
+    return line.equals(firstLine(true));
+  }
+
+  /** Throws if the dump lacks its last line. */
+  public static void requireComplete(Path file) throws IOException, ImportException {
+    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+      in.seek(Math.max(0, in.length() - LINE_BYTES_MAX));
+      if (!read(in).stripTrailing().endsWith("\n" + LAST_LINE)) {
+        throw new ImportException(
+            file + " is cut off: its last line is not '" + LAST_LINE + "'; nothing was imported");
+      }
+    }
+  }
+
+  private static String head(Path file) throws IOException {
+    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+      // An editor may have added a byte order mark.
+      return read(in).replaceFirst("^[^ -~]+", "");
+    }
+  }
+
+  private static String read(RandomAccessFile in) throws IOException {
+    byte[] bytes = new byte[(int) Math.min(LINE_BYTES_MAX, in.length())];
+    in.readFully(bytes);
+    return new String(bytes, ISO_8859_1);
+  }
+}

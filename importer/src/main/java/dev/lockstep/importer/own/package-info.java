@@ -1,0 +1,2 @@
+/** Imports the scripts of {@code lockstep dump}, which need no translation. */
+package dev.lockstep.importer.own;

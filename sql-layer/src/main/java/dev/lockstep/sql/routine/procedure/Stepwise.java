@@ -1,0 +1,143 @@
+package dev.lockstep.sql.routine.procedure;
+
+import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.WritingWith;
+import dev.lockstep.sql.syntax.routine.PlStatement;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementShape;
+import dev.lockstep.sql.syntax.text.Words;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Tells which routines no program can run, so that the leader runs them as the steps of a
+ * transaction. Their statements must be translated one by one, or do what only a client may do.
+ */
+public final class Stepwise {
+  /** Begins the error with which an analysis asks for steps. */
+  public static final String NEEDED =
+      "this request runs as the steps of a transaction, and needs a connection that may write";
+
+  /** The error of a program that reaches such a statement. */
+  public static final String OUT_OF_PLACE =
+      "a routine with DDL, EXECUTE, SET, LOCK, a cursor or a WITH that writes cannot run here; call"
+          + " it by CALL or SELECT f() alone, on a connection that may write";
+
+  /** The same error during an upgrade, when no call runs as steps yet. */
+  static final String NEEDS_UPGRADE =
+      "a routine with EXECUTE, set_config or a WITH that writes is available when all members run"
+          + " a version that can run it";
+
+  /** The error of a program that reaches a statement which only newer clients get as a step. */
+  static final String NEEDS_DIALECT = "a routine with EXECUTE needs dialect=postgresql15";
+
+  public static final String SET_CONFIG = "set_config";
+
+  private static final Set<String> QUERIES_AND_CHANGES =
+      Set.of("SELECT", "WITH", "VALUES", "TABLE", "(", "INSERT", "UPDATE", "DELETE", "MERGE");
+
+  private Stepwise() {}
+
+  /** Returns the error with which an analysis ends, because the rest depends on a call's steps. */
+  public static StatementException needed() {
+    // A driver that has tried a query as read-only answers this state by sending it as a write.
+    return Refusal.of(SqlState.READ_ONLY_TRANSACTION, NEEDED);
+  }
+
+  public static boolean isQueryOrChange(String keyword) {
+    return QUERIES_AND_CHANGES.contains(keyword);
+  }
+
+  /** Whether a statement itself needs steps, whatever is inside it and whatever it calls. */
+  public static boolean isNeededBy(PlStatement statement) {
+    if (statement instanceof PlStatement.Sql sql) {
+      return !sql.keyword().equals("CALL") && isNeededBy(sql.sql());
+    } else if (statement instanceof PlStatement.ForQuery loop) {
+      return isNeededBy(loop.query());
+    } else if (statement instanceof PlStatement.ReturnQuery query) {
+      return isNeededBy(query.query());
+    } else if (statement instanceof PlStatement.Perform perform) {
+      return setsConfig(perform.query());
+    } else if (statement instanceof PlStatement.Assign assign) {
+      return setsConfig(assign.value());
+    }
+    return statement instanceof PlStatement.Block block
+        && block.declarations().stream().anyMatch(PlStatement.Declaration::isCursor);
+  }
+
+  private static boolean isNeededBy(String sql) {
+    return !isQueryOrChange(SqlNames.upper(Words.of(sql).text(0, 1)))
+        || WritingWith.isMeantBy(StatementShape.of(sql))
+        || setsConfig(sql);
+  }
+
+  private static boolean setsConfig(String sql) {
+    Words words = Words.of(sql);
+    return IntStream.range(0, words.size()).anyMatch(i -> isSetConfig(words, i));
+  }
+
+  private static boolean isSetConfig(Words words, int index) {
+    return words.are(index, "SET_CONFIG") && words.isSymbol(index + 1, '(');
+  }
+
+  /** Whether a routine needs steps, or names one that does. */
+  public static boolean isNeededBy(Routine routine, Namespace caller) {
+    return isNeededBy(routine, caller, new HashSet<>());
+  }
+
+  private static boolean isNeededBy(Routine routine, Namespace caller, Set<String> visited) {
+    if (!visited.add(routine.sql())) {
+      return false;
+    }
+    Set<String> called = calledIn(routine.source(), caller.inside(routine), visited);
+    return staysProgram(routine, caller)
+        ? called.stream().anyMatch(name -> !name.equals(SET_CONFIG))
+        : !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
+  }
+
+  /**
+   * Whether a routine's own statements are no reason for steps, because the client may rely on
+   * 0.4.0. That version ran a routine with EXECUTE as a program, which is faster and lacks the
+   * limits of a transaction. It accepted no other routine that needs steps.
+   */
+  private static boolean staysProgram(Routine routine, Namespace caller) {
+    return caller.options().mayBeOfReleasedUrl()
+        && routine.kind() != Routine.Kind.DO
+        && routine.body().flattened().stream()
+            .anyMatch(
+                each -> each instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE"));
+  }
+
+  /** Whether a text calls a routine that needs steps. */
+  public static boolean isCalledIn(String sql, Namespace namespace) {
+    return calledIn(sql, namespace).stream().anyMatch(name -> !name.equals(SET_CONFIG));
+  }
+
+  /** Returns the stored names, in lower case, of the calls in a text that need steps. */
+  public static Set<String> calledIn(String sql, Namespace namespace) {
+    return calledIn(sql, namespace, null);
+  }
+
+  private static Set<String> calledIn(String sql, Namespace namespace, Set<String> visited) {
+    Words words = new Words(sql, ClientTokens.of(sql));
+    Set<String> names = new HashSet<>();
+    for (int i = 0; i < words.size(); i++) {
+      if (isSetConfig(words, i)) {
+        names.add(SET_CONFIG);
+      } else if (words.isSymbol(i + 1, '(')) {
+        for (Routine callee : namespace.routinesAt(words, i)) {
+          if (isNeededBy(callee, namespace, visited == null ? new HashSet<>() : visited)) {
+            names.add(SqlNames.lower(callee.name()));
+          }
+        }
+      }
+    }
+    return names;
+  }
+}

@@ -1,0 +1,24 @@
+-- A long decimal is found in an array, as Hibernate sends one to load several entities.
+CREATE TABLE token (id NUMERIC(78,0) PRIMARY KEY, price NUMERIC(38,18))
+INSERT INTO token VALUES (2, 1.5), (18446744073709551617, 1.000000000000000001), (18446744073709551618, 1)
+> 3 changed
+SELECT id FROM token WHERE id = ANY (?) ORDER BY id
+? decimals 2,18446744073709551617
+> id numeric
+> 2
+> 18446744073709551617
+SELECT id FROM token WHERE price <> ALL (?) ORDER BY id
+? decimals 1.50,1.0000000000000000010
+> id numeric
+> 18446744073709551618
+SELECT id FROM token WHERE id + 1 = ANY (?)
+? decimals 18446744073709551618
+> id numeric
+> 18446744073709551617
+SELECT id FROM token WHERE id = ANY ('{2,18446744073709551618}') ORDER BY id
+> id numeric
+> 2
+> 18446744073709551618
+DELETE FROM token WHERE id = ANY (?)
+? decimals 18446744073709551617,18446744073709551619
+> 1 changed

@@ -1,0 +1,14 @@
+CREATE SCHEMA hotel
+CREATE TABLE hotel.stay (nights INT4RANGE, CONSTRAINT apart EXCLUDE USING gist (nights WITH &&))
+INSERT INTO hotel.stay VALUES ('[1,3)'), ('[2,4)') ON CONFLICT ON CONSTRAINT apart DO NOTHING
+> 1 changed
+ALTER TABLE hotel.stay RENAME CONSTRAINT apart TO alone
+ALTER SCHEMA hotel RENAME TO inn
+fails 23P01: INSERT INTO inn.stay VALUES ('[2,4)')
+ALTER TABLE inn.stay SET SCHEMA public
+fails 23P01: INSERT INTO stay VALUES ('[2,4)')
+ALTER TABLE stay SET SCHEMA inn
+ALTER TABLE inn.stay DROP CONSTRAINT alone
+INSERT INTO inn.stay VALUES ('[2,4)')
+> 1 changed
+DROP SCHEMA inn CASCADE
