@@ -18,6 +18,7 @@ import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.admin.LeaderWait;
 import dev.lockstep.server.request.ClusterDatabases;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -275,17 +276,8 @@ public final class MemberCommand implements Runnable {
       throws IOException {
     List<InetSocketAddress> all = new ArrayList<>(others);
     all.add(0, Addresses.parse(spec.commandLine(), node));
-    long deadline = System.nanoTime() + leaderNanos;
-    while (true) {
-      try {
-        return LeaderCall.ask(login, all, expected, request, ANSWER_MILLIS);
-      } catch (LeaderCall.NoLeaderException e) {
-        if (System.nanoTime() - deadline > 0) {
-          throw e;
-        }
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    return LeaderWait.repeat(
+        leaderNanos, () -> LeaderCall.ask(login, all, expected, request, ANSWER_MILLIS));
   }
 
   private Members members(String node) throws IOException {

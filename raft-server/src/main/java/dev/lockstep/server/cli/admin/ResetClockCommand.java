@@ -8,6 +8,7 @@ import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.node.admin.DatabaseLocator;
 import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.admin.LeaderWait;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -54,8 +55,14 @@ public final class ResetClockCommand implements Callable<Integer> {
               Addresses.parse(spec.commandLine(), address),
               ANSWER_MILLIS,
               spec.commandLine().getErr());
-      LeaderCall.ask(
-          found.login(), List.of(found.node()), Done.class, new ResetClock(), ANSWER_MILLIS);
+      LeaderWait.repeat(
+          () ->
+              LeaderCall.ask(
+                  found.login(),
+                  List.of(found.node()),
+                  Done.class,
+                  new ResetClock(),
+                  ANSWER_MILLIS));
       spec.commandLine().getOut().println("the time of the database is that of the nodes again");
       return ExitCodes.OK;
     } catch (IOException e) {

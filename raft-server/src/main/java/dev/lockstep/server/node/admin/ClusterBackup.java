@@ -108,7 +108,7 @@ public final class ClusterBackup {
         AdminClient.open(
                 login, address.getHostString(), address.getPort(), first.name(), ANSWER_MILLIS)
             .client()) {
-      readIndex(client);
+      LeaderWait.repeat(() -> readIndex(client));
       return new DatabaseLocator.Located(login, address, first.welcome(), client.status())
           .allDatabases();
     }
@@ -134,7 +134,8 @@ public final class ClusterBackup {
         target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + UNFINISHED);
     Path unfinishedManifest = BackupManifest.pathFor(unfinished);
     try {
-      BackupManifest made = receive(unfinished);
+      progress.at("asking for the nodes", 0, 0);
+      BackupManifest made = LeaderWait.repeat(() -> receive(unfinished));
       made.write(unfinishedManifest);
       Fsync.force(unfinished);
       Fsync.force(unfinishedManifest);
@@ -223,6 +224,9 @@ public final class ClusterBackup {
         failure = e;
       }
     }
+    if (LeaderWait.lacksLeader(failure)) {
+      progress.at("waiting for a leader", 0, 0);
+    }
     throw failure;
   }
 
@@ -231,7 +235,6 @@ public final class ClusterBackup {
     if (request.anyState()) {
       return List.of(request.address());
     }
-    progress.at("asking for the nodes", 0, 0);
     InetSocketAddress address = request.address();
     AdminClient.Opened opened =
         AdminClient.open(
@@ -272,10 +275,10 @@ public final class ClusterBackup {
             ANSWER_MILLIS);
     try (AdminClient client = opened.client()) {
       ServerMessage.Welcome node = opened.welcome();
-      progress.at("waiting for a copy of the state of " + node.nodeId(), 0, 0);
       String cluster =
           client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).cluster();
       long indexMin = request.anyState() ? 0 : readIndex(client);
+      progress.at("waiting for a copy of the state of " + node.nodeId(), 0, 0);
       Instant time = Instant.now();
       AppliedState state =
           new StateDownload(

@@ -46,6 +46,10 @@ public final class RunningDatabase {
 
   /** Whether the database has no table, view or other object. */
   public boolean isEmpty() throws IOException {
+    return LeaderWait.repeat(this::isEmptyAtLeader);
+  }
+
+  private boolean isEmptyAtLeader() throws IOException {
     try (AdminClient client = open(leader(), ANSWER_MILLIS)) {
       return ClusterBackup.read(client, RestoredState.ANY_OBJECT)
               .results()
