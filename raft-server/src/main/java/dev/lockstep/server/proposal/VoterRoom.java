@@ -36,6 +36,7 @@ record VoterRoom(int majority, List<PeerStatus> withRoom, Map<String, String> fu
         list.members().stream()
             .filter(member -> member.role() == ClusterMember.Role.VOTER)
             .map(ClusterMember::id)
+            .filter(voter -> voter.equals(leader) || !isLeaving(voter, list, answers))
             .toList();
     List<PeerStatus> withRoom = new ArrayList<>();
     Map<String, String> full = new TreeMap<>();
@@ -57,6 +58,16 @@ record VoterRoom(int majority, List<PeerStatus> withRoom, Map<String, String> fu
       }
     }
     return new VoterRoom(voters.size() / 2 + 1, withRoom, full, unknown);
+  }
+
+  /**
+   * Whether the others have applied a removal that the leader's list lacks. A leader with a failed
+   * disk still commits entries, but cannot apply them.
+   */
+  private static boolean isLeaving(String voter, MemberList list, Map<String, PeerStatus> answers) {
+    return answers.values().stream()
+        .filter(status -> status.belongsTo(list.clusterId()))
+        .anyMatch(status -> status.knowsAsLeaving(voter, list.version()));
   }
 
   /** Returns the voter with room that has applied the most. */

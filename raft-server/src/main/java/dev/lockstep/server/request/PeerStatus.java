@@ -3,6 +3,7 @@ package dev.lockstep.server.request;
 import dev.lockstep.protocol.History;
 import dev.lockstep.server.disk.CopyDisks;
 import dev.lockstep.server.disk.DiskWatch;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -78,6 +79,12 @@ public record PeerStatus(
   public boolean hasSlowDisk() {
     return !values.getOrDefault(CopyDisks.FAILURE, "").isEmpty()
         || number(values, CopyDisks.SYNC_MILLIS).orElse(0) >= DiskWatch.SLOW_MILLIS;
+  }
+
+  /** Whether the node has a member list newer than this version, in which the member is leaving. */
+  public boolean knowsAsLeaving(String member, long listVersion) {
+    return number(values, "members.version").orElse(0) > listVersion
+        && List.of(values.getOrDefault("members.leaving", "").split(",")).contains(member);
   }
 
   /** Whether the node belongs to the cluster with this id. */

@@ -19,7 +19,11 @@ final class VoterRoomTest {
     FULL,
     DEAD,
     SLOW,
-    SLOW_DISK
+    SLOW_DISK,
+    /** Does not answer, and is leaving in a list that the leader has not applied. */
+    LEAVING,
+    /** Has applied that list, in which n1 is leaving. */
+    AHEAD
   }
 
   @Test
@@ -38,6 +42,13 @@ final class VoterRoomTest {
     assertThat(of(Peer.ROOM, Peer.SLOW_DISK).successor()).isEmpty();
     assertThat(of(Peer.ROOM, Peer.ROOM, Peer.ROOM, Peer.SLOW_DISK).successor()).contains("n3");
     assertThat(of(Peer.FULL, Peer.SLOW_DISK).blocksWrites()).isFalse();
+  }
+
+  @Test
+  void voterDoesNotCountOnceANewerListHasItLeave() {
+    assertThat(of(Peer.LEAVING, Peer.AHEAD, Peer.ROOM).successor()).contains("n3");
+    assertThat(of(Peer.LEAVING, Peer.ROOM, Peer.ROOM).successor()).isEmpty();
+    assertThat(of(Peer.LEAVING, Peer.AHEAD, Peer.DEAD).successor()).isEmpty();
   }
 
   @Test
@@ -68,7 +79,7 @@ final class VoterRoomTest {
       Peer peer = i == 0 ? Peer.SLOW : peers[i - 1];
       if (peer == Peer.DEAD) {
         silent.add(id);
-      } else if (peer != Peer.SLOW) {
+      } else if (peer != Peer.SLOW && peer != Peer.LEAVING) {
         String full = peer == Peer.FULL ? "0 MiB are free" : "";
         answers.put(
             id,
@@ -80,6 +91,10 @@ final class VoterRoomTest {
                     "c",
                     "applied.index",
                     "" + i,
+                    "members.version",
+                    peer == Peer.AHEAD ? "2" : "1",
+                    "members.leaving",
+                    "n1",
                     "disk.full",
                     full,
                     "disk.syncMillis",

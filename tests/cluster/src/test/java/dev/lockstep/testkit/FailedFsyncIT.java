@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -75,6 +76,31 @@ final class FailedFsyncIT {
       long written = writer.get();
       assertThat(count(cluster)).isEqualTo(written);
       assertFilesAreEqual(cluster);
+    }
+  }
+
+  @Test
+  void leaderWithAHungDiskGivesWayAlthoughItCannotApplyARemoval() throws Exception {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "LD_PRELOAD needs Linux");
+    assumeTrue(FaultyFsync.hasCompiler(), "cc is not installed");
+    FaultyFsync fsync = new FaultyFsync(directory);
+    try (ProcessCluster cluster =
+        ProcessCluster.start(directory, 4, fsync.compile(), "--election-timeout-millis=3000")) {
+      cluster.awaitMembers(PATIENCE, "n1", "n2", "n3", "n4");
+      execute(cluster, "CREATE TABLE note (id INTEGER PRIMARY KEY)");
+      String hung = cluster.awaitLeader(PATIENCE);
+      String leaving = hung.equals("n4") ? "n3" : "n4";
+
+      fsync.begin(hung, FaultyFsync.Mode.HANG);
+      try {
+        cluster.removeNode(leaving);
+      } catch (IOException e) {
+        // The others apply the removal, but the leader cannot tell.
+      }
+
+      await().atMost(PATIENCE).until(() -> !cluster.awaitLeader(PATIENCE).equals(hung));
+      execute(cluster, "INSERT INTO note VALUES (1)");
+      assertThat(count(cluster)).isEqualTo(1);
     }
   }
 

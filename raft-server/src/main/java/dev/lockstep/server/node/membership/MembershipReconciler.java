@@ -136,13 +136,10 @@ public final class MembershipReconciler implements AutoCloseable {
   /** Adds membership values to the node's status. */
   public void describe(Map<String, String> values) {
     values.put(NEWCOMER, String.valueOf(members.isNewcomer()));
-    values.put("members.version", String.valueOf(members.list().version()));
-    values.put(
-        "members.learners",
-        members.list().members().stream()
-            .filter(member -> member.role() == Role.LEARNER)
-            .map(ClusterMember::id)
-            .collect(Collectors.joining(",")));
+    MemberList list = members.list();
+    values.put("members.version", String.valueOf(list.version()));
+    values.put("members.learners", idsOf(list, Role.LEARNER));
+    values.put("members.leaving", idsOf(list, Role.LEAVING));
     if (log.status().leads()) {
       values.put("members.voters", voters);
       values.put(
@@ -155,6 +152,13 @@ public final class MembershipReconciler implements AutoCloseable {
         "members.trouble",
         members.removal().or(() -> olderCopy(values)).orElse(loss.isEmpty() ? trouble : loss));
     values.put("format.waitsFor", log.status().leads() ? formats.waitsFor() : "");
+  }
+
+  private static String idsOf(MemberList list, Role role) {
+    return list.members().stream()
+        .filter(member -> member.role() == role)
+        .map(ClusterMember::id)
+        .collect(Collectors.joining(","));
   }
 
   /**
