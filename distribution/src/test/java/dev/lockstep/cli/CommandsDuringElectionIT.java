@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs commands at a leader that is about to step down, because it has lost its majority. */
+/** Runs commands while the database has no leader, or is about to lose it. */
 @Tag("slow")
 final class CommandsDuringElectionIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -37,11 +37,9 @@ final class CommandsDuringElectionIT {
       run("sql", cluster.jdbcUrl(), "-c", "CREATE TABLE t (v TEXT)");
       String leader = cluster.awaitLeader(PATIENCE);
       String follower = leader.equals("n1") ? "n2" : "n1";
-      URI node = URI.create(cluster.jdbcUrl(leader).substring("jdbc:".length()));
+      URI node = nodeOf(cluster, leader);
       String address = node.getAuthority();
-      RunningDatabase database =
-          new RunningDatabase(
-              PeerLogin.NOBODY, new InetSocketAddress(node.getHost(), node.getPort()), "shop");
+      RunningDatabase database = databaseAt(node);
       assertThat(database.isEmpty()).isFalse();
 
       cluster.partition(follower);
@@ -69,6 +67,45 @@ final class CommandsDuringElectionIT {
       threads.shutdownNow();
       assertThat(threads.awaitTermination(2, MINUTES)).isTrue();
     }
+  }
+
+  @Test
+  void commandsWaitForTheSuccessorOfADeadLeader() throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(3_000))) {
+      run("sql", cluster.jdbcUrl(), "-c", "CREATE TABLE t (v TEXT)");
+      String leader = cluster.awaitLeader(PATIENCE);
+      String follower = leader.equals("n1") ? "n2" : "n1";
+      URI node = nodeOf(cluster, follower);
+
+      // A follower that is cut off cannot see that the leader's port has closed.
+      cluster.partition(follower);
+      cluster.kill(leader);
+      Future<Boolean> isEmpty = threads.submit(databaseAt(node)::isEmpty);
+      Future<String> verify =
+          threads.submit(() -> ProgramRun.expecting(2, "verify", node.getAuthority()).err());
+      await()
+          .during(Duration.ofSeconds(2))
+          .atMost(Duration.ofSeconds(15))
+          .until(() -> !isEmpty.isDone() && !verify.isDone());
+      cluster.heal(follower);
+
+      assertThat(isEmpty.get(2, MINUTES)).isFalse();
+      assertThat(verify.get(2, MINUTES)).contains(leader + " was not compared");
+    } finally {
+      threads.shutdownNow();
+      assertThat(threads.awaitTermination(2, MINUTES)).isTrue();
+    }
+  }
+
+  private static URI nodeOf(LocalCluster cluster, String id) {
+    return URI.create(cluster.jdbcUrl(id).substring("jdbc:".length()));
+  }
+
+  private static RunningDatabase databaseAt(URI node) {
+    return new RunningDatabase(
+        PeerLogin.NOBODY, new InetSocketAddress(node.getHost(), node.getPort()), "shop");
   }
 
   private static String run(String... args) {

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Consistency;
 import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.RowsSeen;
@@ -321,6 +322,17 @@ public final class ClusterBackup {
 
   /** Runs a linearizable query. */
   static ServerMessage.Executed read(AdminClient client, String sql) throws IOException {
+    try {
+      return ask(client, sql);
+    } catch (AdminClient.RefusedException e) {
+      // A leader is busy during a handover, and until it has committed an entry of its term.
+      throw e.failure().kind() == FailureKind.BUSY
+          ? new LeaderCall.NoLeaderException(e.getMessage())
+          : e;
+    }
+  }
+
+  private static ServerMessage.Executed ask(AdminClient client, String sql) throws IOException {
     return client.ask(
         ServerMessage.Executed.class,
         new ClientMessage.Execute(

@@ -45,9 +45,13 @@ public final class ClusterComparison {
   /**
    * Fetches the member list from the given node, and compares the members' databases.
    *
-   * @throws IOException if there is no leader, or too few nodes answer
+   * @throws IOException if no leader is elected within the timeout, or too few nodes answer
    */
   public Result run(InetSocketAddress first) throws IOException {
+    return LeaderWait.repeat(TimeUnit.MILLISECONDS.toNanos(timeoutMillis), () -> compare(first));
+  }
+
+  private Result compare(InetSocketAddress first) throws IOException {
     AdminClient.Opened opened = open(first.getHostString(), first.getPort());
     opened.client().close();
     Topology topology = opened.welcome().topology();
@@ -66,7 +70,7 @@ public final class ClusterComparison {
       }
       AdminClient leader = nodes.get(topology.leader());
       if (leader == null) {
-        throw new IOException("there is no leader at the moment");
+        throw new LeaderCall.NoLeaderException("there is no leader at the moment");
       }
       long index = pinContent(leader);
       ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();

@@ -86,8 +86,9 @@ public final class DatabaseLocator {
     throw new IOException("no node serves the database: " + String.join("; ", failures));
   }
 
-  private static boolean isWrongLogin(AdminClient.RefusedException refusal) {
-    return refusal.failure().sqlState().startsWith("28");
+  static boolean isWrongLogin(IOException failure) {
+    return failure instanceof AdminClient.RefusedException refusal
+        && refusal.failure().sqlState().startsWith("28");
   }
 
   private static Located ask(PeerLogin login, InetSocketAddress node, int timeoutMillis)

@@ -21,7 +21,10 @@ public final class LeaderWait {
     return repeat(NANOS_MAX, call);
   }
 
-  /** Returns the call's result, or throws its last failure once the time is over. */
+  /**
+   * Returns the call's result, or throws its last failure once the time is over or the thread is
+   * interrupted.
+   */
   public static <T, E extends Exception> T repeat(long nanosMax, Call<T, E> call)
       throws IOException, E {
     long begun = System.nanoTime();
@@ -29,7 +32,9 @@ public final class LeaderWait {
       try {
         return call.run();
       } catch (IOException e) {
-        if (!lacksLeader(e) || System.nanoTime() - begun > nanosMax) {
+        if (!lacksLeader(e)
+            || System.nanoTime() - begun > nanosMax
+            || Thread.currentThread().isInterrupted()) {
           throw e;
         }
       }

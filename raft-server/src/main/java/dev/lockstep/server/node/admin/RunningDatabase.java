@@ -129,7 +129,14 @@ public final class RunningDatabase {
       if (leader.isPresent() && !leads(found)) {
         InetSocketAddress address =
             InetSocketAddress.createUnresolved(leader.get().host(), leader.get().port());
-        found = DatabaseLocator.locate(login, address, name, ANSWER_MILLIS);
+        try {
+          found = DatabaseLocator.locate(login, address, name, ANSWER_MILLIS);
+        } catch (IOException e) {
+          // A follower names a dead leader until the election begins.
+          if (DatabaseLocator.isWrongLogin(e) || System.nanoTime() - begun > READY_NANOS) {
+            throw e;
+          }
+        }
       }
       if (leads(found) && isUpgraded(found)) {
         return found;
