@@ -8,10 +8,8 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.NodeStatuses;
-import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.thread.DaemonThreads;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +63,7 @@ public final class DiskFullGuard {
   private boolean hadSuccessor;
 
   /** The question to the other voters that is under way, or null. Confined to {@link #sweep}. */
-  private CompletableFuture<Map<String, PeerStatus>> asking;
+  private CompletableFuture<VoterRoom> asking;
 
   private long askedNanos = System.nanoTime() - ASK_NANOS;
 
@@ -210,16 +208,16 @@ public final class DiskFullGuard {
   /** Takes the last answers, and asks again on another thread, because asking blocks. */
   private void askVoters(long nanoTime) {
     if (asking != null && asking.isDone()) {
-      Map<String, PeerStatus> answers = asking.exceptionally(failure -> Map.of()).join();
       hadSuccessor = voters.successor().isPresent();
-      voters = VoterRoom.of(node, replica.members(), answers, log.silentVoters());
+      voters = asking.exceptionally(failure -> VoterRoom.UNKNOWN).join();
       asking = null;
     }
     if (asking == null && nanoTime - askedNanos >= ASK_NANOS) {
       askedNanos = nanoTime;
       asking =
           CompletableFuture.supplyAsync(
-              others::ask, task -> DaemonThreads.create("lockstep-ask-room", task).start());
+              () -> VoterRoom.ask(database, others),
+              task -> DaemonThreads.create("lockstep-ask-room", task).start());
     }
   }
 

@@ -6,7 +6,6 @@ import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.thread.OnDemandThread;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +75,9 @@ public final class FailedDiskGuard implements AutoCloseable {
     // follows the apply thread.
     boolean leads = alert && log.members().isPresent();
     if (leads) {
-      successor().ifPresent(successor -> giveWay(successor, failure));
+      VoterRoom.ask(database, others)
+          .successor()
+          .ifPresent(successor -> giveWay(successor, failure));
     } else if (disks.isHung()) {
       disconnectWaiting.run();
     }
@@ -88,15 +89,6 @@ public final class FailedDiskGuard implements AutoCloseable {
       LOG.info("the disk of database {} works again", database.name());
     }
     reported = alert;
-  }
-
-  private Optional<String> successor() {
-    return VoterRoom.of(
-            database.options().nodeId(),
-            database.replica().members(),
-            others.ask(),
-            log.silentVoters())
-        .successor();
   }
 
   private void giveWay(String successor, String failure) {

@@ -3,6 +3,7 @@ package dev.lockstep.server.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import java.util.ArrayList;
@@ -22,6 +23,10 @@ final class VoterRoomTest {
     SLOW_DISK,
     /** Does not answer, and is leaving in a list that the leader has not applied. */
     LEAVING,
+    /** Is leaving in that list, and Raft does not hear from it. */
+    LEAVING_DEAD,
+    /** Is listed as a voter, but died before Raft gave it a vote. */
+    JOINER,
     /** Has applied that list, in which n1 is leaving. */
     AHEAD
   }
@@ -45,10 +50,18 @@ final class VoterRoomTest {
   }
 
   @Test
-  void voterDoesNotCountOnceANewerListHasItLeave() {
+  void leavingVoterCountsForTheMajorityWhileItVotes() {
+    assertThat(of(Peer.LEAVING, Peer.AHEAD).successor()).contains("n2");
+    assertThat(of(Peer.LEAVING_DEAD, Peer.AHEAD, Peer.ROOM).successor()).isEmpty();
     assertThat(of(Peer.LEAVING, Peer.AHEAD, Peer.ROOM).successor()).contains("n3");
     assertThat(of(Peer.LEAVING, Peer.ROOM, Peer.ROOM).successor()).isEmpty();
     assertThat(of(Peer.LEAVING, Peer.AHEAD, Peer.DEAD).successor()).isEmpty();
+  }
+
+  @Test
+  void memberWithoutAVoteDoesNotRaiseTheMajority() {
+    assertThat(of(Peer.ROOM, Peer.ROOM, Peer.JOINER).successor()).contains("n2");
+    assertThat(of(Peer.ROOM, Peer.FULL, Peer.JOINER).blocksWrites()).isFalse();
   }
 
   @Test
@@ -73,11 +86,16 @@ final class VoterRoomTest {
     List<ClusterMember> members = new ArrayList<>();
     Map<String, PeerStatus> answers = new HashMap<>();
     Set<String> silent = new HashSet<>();
+    Set<LogMembers.Address> voters = new HashSet<>();
     for (int i = 0; i <= peers.length; i++) {
       String id = "n" + i;
-      members.add(new ClusterMember(id, id, 1, 2, ClusterMember.Role.VOTER, id));
+      members.add(new ClusterMember(id, id, 1, 1, ClusterMember.Role.VOTER, id));
       Peer peer = i == 0 ? Peer.SLOW : peers[i - 1];
-      if (peer == Peer.DEAD) {
+      if (peer == Peer.JOINER) {
+        continue;
+      }
+      voters.add(new LogMembers.Address(id, 1));
+      if (peer == Peer.DEAD || peer == Peer.LEAVING_DEAD) {
         silent.add(id);
       } else if (peer != Peer.SLOW && peer != Peer.LEAVING) {
         String full = peer == Peer.FULL ? "0 MiB are free" : "";
@@ -101,6 +119,7 @@ final class VoterRoomTest {
                     peer == Peer.SLOW_DISK ? "1000" : "0")));
       }
     }
-    return VoterRoom.of("n0", new MemberList("c", 1, members), answers, silent);
+    return VoterRoom.of(
+        "n0", new MemberList("c", 1, members), new LogMembers(voters, Set.of()), answers, silent);
   }
 }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A leader's disk that refuses to make its log durable. A library that fails fsync is compiled and
@@ -79,17 +81,18 @@ final class FailedFsyncIT {
     }
   }
 
-  @Test
-  void leaderWithAHungDiskGivesWayAlthoughItCannotApplyARemoval() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void leaderWithAHungDiskGivesWayAlthoughItCannotApplyARemoval(int nodes) throws Exception {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "LD_PRELOAD needs Linux");
     assumeTrue(FaultyFsync.hasCompiler(), "cc is not installed");
     FaultyFsync fsync = new FaultyFsync(directory);
     try (ProcessCluster cluster =
-        ProcessCluster.start(directory, 4, fsync.compile(), "--election-timeout-millis=3000")) {
-      cluster.awaitMembers(PATIENCE, "n1", "n2", "n3", "n4");
+        ProcessCluster.start(directory, nodes, fsync.compile(), "--election-timeout-millis=3000")) {
+      cluster.awaitMembers(PATIENCE, cluster.nodes().toArray(String[]::new));
       execute(cluster, "CREATE TABLE note (id INTEGER PRIMARY KEY)");
       String hung = cluster.awaitLeader(PATIENCE);
-      String leaving = hung.equals("n4") ? "n3" : "n4";
+      String leaving = hung.equals("n1") ? "n2" : "n1";
 
       fsync.begin(hung, FaultyFsync.Mode.HANG);
       try {
