@@ -60,72 +60,72 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Fixed, so that the same sources give the same bytes. -->
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <commons-lang3.version>3.20.0</commons-lang3.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-text.version>1.15.0</commons-text.version>
+    <!-- The last line that SOFAJRaft works with. -->
     <disruptor.version>3.4.4</disruptor.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <flyway.version>13.12.2</flyway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <flyway.version>13.15.0</flyway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jctools.version>4.0.5</jctools.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jctools.version>4.0.7</jctools.version>
     <jdbi.version>3.55.0</jdbi.version>
     <jmh.version>1.37</jmh.version>
-    <jline.version>4.7.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jna.version>5.19.1</jna.version>
-    <!-- The last line that runs on Java 17. -->
-    <jooq.version>3.19.39</jooq.version>
-    <joou.version>0.9.5</joou.version>
+    <jooq.version>3.21.10</jooq.version>
+    <joou.version>0.9.6</joou.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kafka.version>4.4.0</kafka.version>
     <!-- The last line under Apache-2.0: 5.x is under the FSL. -->
     <liquibase.version>4.33.0</liquibase.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <metrics.version>4.2.40</metrics.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <nullaway.version>0.13.8</nullaway.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <re2j.version>1.8</re2j.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
-    <exposed.version>1.4.0</exposed.version>
-    <kotlin.version>2.4.21</kotlin.version>
-    <mybatis.version>3.5.19</mybatis.version>
+    <exposed.version>1.6.1</exposed.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <mybatis.version>3.6.0</mybatis.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <!-- It decides results on replicas. SqliteUpgradeTest says what to check before a change. -->
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <!-- Later versions need a newer Java than 17. -->
-    <tpch.version>1.2</tpch.version>
+    <tpch.version>1.4</tpch.version>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <c3p0.version>0.12.0</c3p0.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <c3p0.version>0.15.1</c3p0.version>
     <commons-dbcp2.version>2.14.0</commons-dbcp2.version>
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <sqlline.version>1.12.0</sqlline.version>
     <hsqldb.version>2.7.4</hsqldb.version>
-    <hibernate.version>6.6.49.Final</hibernate.version>
+    <hibernate.version>6.6.53.Final</hibernate.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <junit.version>5.14.4</junit.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
+    <junit.version>5.14.5</junit.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
 
     <skipTests>false</skipTests>
     <!--
@@ -547,7 +547,7 @@
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
-        <version>42.7.14</version>
+        <version>42.7.15</version>
         <exclusions>
           <exclusion>
             <groupId>org.checkerframework</groupId>
@@ -667,7 +667,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
@@ -687,7 +687,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
@@ -728,12 +728,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <dependencies>
             <dependency>
               <groupId>org.codehaus.mojo</groupId>
               <artifactId>extra-enforcer-rules</artifactId>
-              <version>1.12.0</version>
+              <version>1.14.0</version>
             </dependency>
           </dependencies>
           <executions>
@@ -745,10 +745,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8.7,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <requireReleaseDeps/>
                   <dependencyConvergence/>
@@ -760,7 +760,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -785,7 +785,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>test-jvms-by-cores</id>
@@ -958,7 +958,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

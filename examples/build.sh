@@ -12,12 +12,12 @@ if [ -n "${JAVA_HOME:-}" ]; then
 else
   java=$(command -v java || true)
 fi
-[ -x "$java" ] || fail "No JDK found: install a JDK 17 or newer, or set JAVA_HOME."
+[ -x "$java" ] || fail "No JDK found: install a JDK 25 or newer, or set JAVA_HOME."
 java_version=$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.specification.version = //p')
 case $java_version in
   1.*) java_version=8 ;;
 esac
-[ "${java_version:-0}" -ge 17 ] 2>/dev/null || fail "JDK 17 or newer is needed; $java is version ${java_version:-unknown}."
+[ "${java_version:-0}" -ge 25 ] 2>/dev/null || fail "JDK 25 or newer is needed; $java is version ${java_version:-unknown}."
 
 [ -x "$(dirname "$java")/javac" ] || fail "A JDK is needed, with a compiler; $java is a run-time environment only."
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An operator's evening and bad night, with the distribution that is installed: three nodes with certificates and users, a database that
 # is imported, a dead node that is replaced, a rolling restart, a backup, the loss of everything, and the way back to a moment.
-# Prints each command before it is run, and ends with 0 only if nothing that was acknowledged is missing. Needs a JDK 17 or newer and openssl.
+# Prints each command before it is run, and ends with 0 only if nothing that was acknowledged is missing. Needs a JDK 25 or newer and openssl.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

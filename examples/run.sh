@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs one of the examples: examples/run.sh NAME [URL]. Without a URL it starts three nodes, and ends them afterwards.
-# Needs a JDK 17 or newer and nothing else: what is not built yet is built first.
+# Needs a JDK 25 or newer and nothing else: what is not built yet is built first.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

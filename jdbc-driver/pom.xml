@@ -31,6 +31,8 @@
     <shade.sources>false</shade.sources>
     <!-- Not the shaded jars of an earlier build. -->
     <maven.source.forceCreation>true</maven.source.forceCreation>
+    <!-- The driver is loaded by tools that bring their own Java, such as DBeaver. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <!-- Keeps the driver's jar small: nothing needs the names of its parameters and local variables. -->
     <maven.compiler.parameters>false</maven.compiler.parameters>
     <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
@@ -154,7 +156,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.9.0</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>pom-without-dependencies</id>

@@ -56,7 +56,7 @@
     <dependency>
       <groupId>org.springframework.batch</groupId>
       <artifactId>spring-batch-core</artifactId>
-      <version>6.0.6</version>
+      <version>6.1.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -68,7 +68,7 @@
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-jdbc</artifactId>
-      <version>7.1.3</version>
+      <version>7.2.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -80,7 +80,7 @@
     <dependency>
       <groupId>org.springframework.session</groupId>
       <artifactId>spring-session-jdbc</artifactId>
-      <version>4.1.2</version>
+      <version>4.2.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -92,7 +92,7 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-core</artifactId>
-      <version>7.1.3</version>
+      <version>7.2.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

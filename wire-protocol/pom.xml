@@ -17,6 +17,8 @@
   <properties>
     <!-- The tests throw a million exceptions, whose time goes into the frames of JUnit. -->
     <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxJavaStackTraceDepth=20 -Djqwik.database=target/jqwik-database</test.jvm.arguments>
+    <!-- The driver is loaded by tools that bring their own Java, such as DBeaver. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <!-- Keeps the driver's jar small: nothing needs the names of its parameters and local variables. -->
     <maven.compiler.parameters>false</maven.compiler.parameters>
     <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>

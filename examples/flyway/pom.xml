@@ -30,7 +30,7 @@
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
-      <version>13.12.2</version>
+      <version>13.15.0</version>
     </dependency>
 
     <dependency>

@@ -15,7 +15,7 @@
   <description>Quartz, db-scheduler, ShedLock and Spring Session, while the leader is killed.</description>
 
   <properties>
-    <spring-framework.version>7.0.10</spring-framework.version>
+    <spring-framework.version>7.1.1</spring-framework.version>
     <!-- The libraries name other versions of what they share. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -52,17 +52,17 @@
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
-      <version>16.7.1</version>
+      <version>16.12.0</version>
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-provider-jdbc-template</artifactId>
-      <version>7.9.0</version>
+      <version>7.12.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.session</groupId>
       <artifactId>spring-session-jdbc</artifactId>
-      <version>4.1.2</version>
+      <version>4.2.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>

@@ -15,10 +15,10 @@
   <description>A REST service of a music shop, in several instances.</description>
 
   <properties>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- What it comes with, other than in the other modules. -->
-    <flyway.version>12.4.0</flyway.version>
-    <logback.version>1.5.38</logback.version>
+    <flyway.version>12.11.0</flyway.version>
+    <logback.version>1.6.8</logback.version>
   </properties>
 
   <dependencyManagement>

@@ -16,12 +16,12 @@
   <description>Spring Boot on Lockstep.</description>
 
   <properties>
-    <spring-boot.version>4.1.2</spring-boot.version>
-    <spring-boot3.version>3.5.15</spring-boot3.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-boot3.version>3.5.16</spring-boot3.version>
     <!-- What it comes with, other than in the other modules. -->
-    <flyway.version>12.4.0</flyway.version>
-    <hibernate.version>7.4.13.Final</hibernate.version>
-    <logback.version>1.5.38</logback.version>
+    <flyway.version>12.11.0</flyway.version>
+    <hibernate.version>7.4.18.Final</hibernate.version>
+    <logback.version>1.6.8</logback.version>
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
   </properties>
 
@@ -216,7 +216,7 @@
                     <additionalClasspathDependency>
                       <groupId>org.hibernate.orm</groupId>
                       <artifactId>hibernate-community-dialects</artifactId>
-                      <version>6.6.49.Final</version>
+                      <version>6.6.53.Final</version>
                     </additionalClasspathDependency>
                     <additionalClasspathDependency>
                       <groupId>org.flywaydb</groupId>

@@ -20,16 +20,16 @@
     <!-- Libraries that nobody has all at once do not agree on the versions of others. -->
     <enforcer.skip>true</enforcer.skip>
 
-    <axon.version>4.13.0</axon.version>
-    <camel.version>4.22.3</camel.version>
-    <db-scheduler.version>16.7.1</db-scheduler.version>
-    <flowable.version>7.2.0</flowable.version>
-    <jobrunr.version>9.0.1</jobrunr.version>
-    <logback.version>1.5.38</logback.version>
-    <shedlock.version>7.9.0</shedlock.version>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <axon.version>4.13.3</axon.version>
+    <camel.version>4.24.0</camel.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
+    <flowable.version>8.0.0</flowable.version>
+    <jobrunr.version>9.1.1</jobrunr.version>
+    <logback.version>1.6.8</logback.version>
+    <shedlock.version>7.12.0</shedlock.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
-    <spring-session.version>4.1.2</spring-session.version>
+    <spring-session.version>4.2.0</spring-session.version>
   </properties>
 
   <dependencyManagement>

@@ -18,7 +18,7 @@
     <!-- It would stay when the build has ended. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <!-- What Spring Boot comes with; the tests are compiled against ${hibernate.version}. -->
-    <hibernate7.version>7.4.13.Final</hibernate7.version>
+    <hibernate7.version>7.4.18.Final</hibernate7.version>
   </properties>
 
   <dependencies>

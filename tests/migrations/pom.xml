@@ -20,7 +20,7 @@
     <flyway12.version>12.11.0</flyway12.version>
     <flyway.smokeTests>**/FlywayIT.java, **/FlywayPostgresScriptsIT.java</flyway.smokeTests>
     <!-- For tests only: Liquibase 5 is not under an open-source licence. -->
-    <liquibase5.version>5.0.4</liquibase5.version>
+    <liquibase5.version>5.0.5</liquibase5.version>
   </properties>
 
   <dependencies>

@@ -8,7 +8,7 @@
 # and LOCKSTEP_ADMIN_PASSWORD_FILE=… in place of LOCKSTEP_INSECURE. Without --stop-timeout Docker kills a node after 10 s,
 # which may still be answering. Publish a port under its own number: clients are told the address of LOCKSTEP_MEMBERS.
 # compose.yaml runs three nodes with TLS.
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 
 ARG VERSION
 ADD lockstep-${VERSION}.tar.gz /opt/

@@ -19,6 +19,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of the unpacked archive: how it finds itself and Java. */
@@ -140,7 +142,7 @@ final class ProgramIT {
   @Test
   void nodeIsStartedWithThresholdsForTheAllocatorUnlessTheyAreGiven() throws Exception {
     Path java = Files.createDirectories(directory.resolve("telling/bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.1\"'\nenv\n");
+    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"25.0.1\"'\nenv\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
     Map<String, String> environment =
         Map.of("JAVA_HOME", directory.resolve("telling").toString(), "MALLOC_TRIM_THRESHOLD_", "1");
@@ -152,7 +154,7 @@ final class ProgramIT {
   /** Returns the home of a Java that only prints its arguments. */
   private static String echoingJava() throws Exception {
     Path java = Files.createDirectories(directory.resolve("echoing/bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.1\"' \"$@\"\n");
+    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"25.0.1\"' \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
     return directory.resolve("echoing").toString();
   }
@@ -222,13 +224,14 @@ final class ProgramIT {
     assertThat(run.exitCode()).isZero();
   }
 
-  @Test
-  void oldJavaIsRefused() throws Exception {
-    Path old = java("1.8.0_402");
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8.0_402", "21.0.9"})
+  void oldJavaIsRefused(String version) throws Exception {
+    Path old = java(version);
 
     Installation.Run run = installation.lockstep(Map.of("JAVA_HOME", old.toString()), "--version");
 
-    assertThat(run.err()).contains("Java 17 or newer", "is Java 1.8.0_402").hasLineCount(1);
+    assertThat(run.err()).contains("Java 25 or newer", "is Java " + version).hasLineCount(1);
     assertThat(run.exitCode()).isEqualTo(1);
   }
 

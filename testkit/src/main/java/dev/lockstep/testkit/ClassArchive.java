@@ -135,8 +135,6 @@ public final class ClassArchive {
         CLASS_LIST,
         lines.stream()
             .limit(Math.max(0, lines.size() - 1))
-            // Java 17 can crash while it archives a lambda for an interface of Java 5.
-            .filter(line -> !line.matches("@lambda-proxy.*picocli.*"))
             // Classes of signed jars are not archived, and checking their signatures takes long.
             .filter(line -> !line.contains("org/bouncycastle/"))
             .toList());

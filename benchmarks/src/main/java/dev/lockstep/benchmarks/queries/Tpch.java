@@ -17,6 +17,7 @@ import io.trino.tpch.TpchColumn;
 import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
 import java.math.BigDecimal;
+import java.util.function.Supplier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -41,7 +42,8 @@ final class Tpch {
     Suite.execute(connection, statements(TOP_SUPPLIER).get(0));
     double factor = SCALE_FACTOR * scale;
     Distributions words = Distributions.getDefaultDistributions();
-    TextPool text = new TextPool(TEXT_BYTES, words);
+    TextPool pool = new TextPool(TEXT_BYTES, words);
+    Supplier<TextPool> text = () -> pool;
     fill(connection, TpchTable.REGION, new RegionGenerator(words, text));
     fill(connection, TpchTable.NATION, new NationGenerator(words, text));
     fill(connection, TpchTable.PART, new PartGenerator(factor, 1, 1, words, text));

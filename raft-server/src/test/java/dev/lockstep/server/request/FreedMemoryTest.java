@@ -12,7 +12,6 @@ final class FreedMemoryTest {
   @EnabledOnOs(OS.LINUX)
   void hotSpotKnowsTheCommand() {
     assumeTrue(System.getProperty("java.vm.name").contains("Server VM"));
-    assumeTrue(Runtime.version().compareTo(Runtime.Version.parse("17.0.9")) >= 0);
 
     assertThat(FreedMemory.giveBack()).isTrue();
   }
