@@ -117,10 +117,8 @@ final class BenchmarkCluster implements AutoCloseable {
 
   private String members() {
     return IntStream.range(0, size)
-        .mapToObj(
-            i ->
-                "n%d=%s:%d:%d"
-                    .formatted(i + 1, HOST, firstPort + i + RAFT_PORT_OFFSET, firstPort + i))
+        .mapToObj(i ->
+            "n%d=%s:%d:%d".formatted(i + 1, HOST, firstPort + i + RAFT_PORT_OFFSET, firstPort + i))
         .collect(Collectors.joining(","));
   }
 

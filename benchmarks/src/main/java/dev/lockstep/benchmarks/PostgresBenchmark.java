@@ -223,14 +223,13 @@ public final class PostgresBenchmark implements Callable<Integer> {
   /** Runs unmeasured setup or cleanup on all databases in parallel. */
   private static void onAll(List<String> urls, TableWork work) {
     urls.parallelStream()
-        .forEach(
-            url -> {
-              try (Connection connection = DriverManager.getConnection(url)) {
-                work.run(connection);
-              } catch (SQLException | IllegalStateException e) {
-                throw new IllegalStateException(url + ": " + e.getMessage(), e);
-              }
-            });
+        .forEach(url -> {
+          try (Connection connection = DriverManager.getConnection(url)) {
+            work.run(connection);
+          } catch (SQLException | IllegalStateException e) {
+            throw new IllegalStateException(url + ": " + e.getMessage(), e);
+          }
+        });
   }
 
   /** Runs a cell at its distance from the one server that the URL names. */

@@ -300,11 +300,10 @@ final class ClusterRestoreIT {
   }
 
   private void awaitArchive(String database) {
-    eventually(
-        () ->
-            assertThat(run(0, "status", node, "--raw", "--database", database))
-                .containsPattern("archive.base.index: \\d")
-                .containsPattern("(?s)applied.index: (\\d+)\\b.*archive(.base)?.index: \\1\\b"));
+    eventually(() ->
+        assertThat(run(0, "status", node, "--raw", "--database", database))
+            .containsPattern("archive.base.index: \\d")
+            .containsPattern("(?s)applied.index: (\\d+)\\b.*archive(.base)?.index: \\1\\b"));
   }
 
   private void fill(String... databases) {

@@ -110,11 +110,10 @@ final class ContainersPageIT {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(3))
-        .untilAsserted(
-            () -> {
-              run(command);
-              assertThat(shell.output()).contains(output);
-            });
+        .untilAsserted(() -> {
+          run(command);
+          assertThat(shell.output()).contains(output);
+        });
   }
 
   private void run(String commands) throws IOException {

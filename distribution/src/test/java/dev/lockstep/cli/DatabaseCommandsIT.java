@@ -66,16 +66,14 @@ final class DatabaseCommandsIT {
 
   @Test
   void statusListsTheDatabases() {
-    eventually(
-        () ->
-            assertThat(run(0, "status", n1).out())
-                .containsPattern("shop +n\\d +all +\\d+ .iB +ready")
-                .containsPattern("billing +n[23] +n2 n3 +\\d+ .iB +ready"));
-    eventually(
-        () ->
-            assertThat(inBilling("status", n1))
-                .contains("database billing: takes writes")
-                .doesNotContain("n1"));
+    eventually(() ->
+        assertThat(run(0, "status", n1).out())
+            .containsPattern("shop +n\\d +all +\\d+ .iB +ready")
+            .containsPattern("billing +n[23] +n2 n3 +\\d+ .iB +ready"));
+    eventually(() ->
+        assertThat(inBilling("status", n1))
+            .contains("database billing: takes writes")
+            .doesNotContain("n1"));
     assertThat(run(1, "status", n1, "--database", "nothing").err()).contains("does not exist");
   }
 
@@ -139,14 +137,13 @@ final class DatabaseCommandsIT {
     InetSocketAddress node = new InetSocketAddress("127.0.0.1", Integer.parseInt(n1.split(":")[1]));
     DatabaseUpload upload = DatabaseUpload.prepare(PeerLogin.NOBODY, node, "broken");
 
-    assertThatThrownBy(
-            () ->
-                upload.run(
-                    file,
-                    (doing, done, total) -> {
-                      assertThat(uploads()).isNotEmptyDirectory();
-                      throw new IllegalStateException("interrupted");
-                    }))
+    assertThatThrownBy(() ->
+            upload.run(
+                file,
+                (doing, done, total) -> {
+                  assertThat(uploads()).isNotEmptyDirectory();
+                  throw new IllegalStateException("interrupted");
+                }))
         .hasMessage("interrupted");
     assertThatThrownBy(() -> upload.run(file, (doing, done, total) -> {}))
         .hasMessageContaining("not a database");
@@ -249,11 +246,10 @@ final class DatabaseCommandsIT {
   }
 
   private static void awaitArchive(String database) {
-    eventually(
-        () ->
-            assertThat(run(0, "status", n1, "--raw", "--database", database).out())
-                .containsPattern("archive.base.index: \\d")
-                .containsPattern("(?s)applied.index: (\\d+)\\b.*archive(.base)?.index: \\1\\b"));
+    eventually(() ->
+        assertThat(run(0, "status", n1, "--raw", "--database", database).out())
+            .containsPattern("archive.base.index: \\d")
+            .containsPattern("(?s)applied.index: (\\d+)\\b.*archive(.base)?.index: \\1\\b"));
   }
 
   private static void eventually(Runnable assertion) {

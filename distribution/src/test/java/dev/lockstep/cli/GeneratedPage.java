@@ -38,11 +38,10 @@ public final class GeneratedPage {
     assertThat(text()).containsPattern(PART);
     String expected =
         PART.matcher(text())
-            .replaceAll(
-                part ->
-                    "$1\n"
-                        + Matcher.quoteReplacement(generator.apply(part.group(2)).strip())
-                        + "\n\n$3");
+            .replaceAll(part ->
+                "$1\n"
+                    + Matcher.quoteReplacement(generator.apply(part.group(2)).strip())
+                    + "\n\n$3");
     if (Boolean.getBoolean("renew")) {
       Files.writeString(file, expected);
     }

@@ -136,10 +136,9 @@ final class OldDataIT {
     try {
       return await()
           .atMost(Duration.ofMinutes(5))
-          .failFast(
-              () -> {
-                assertThat(node.isAlive()).as(Files.readString(output)).isTrue();
-              })
+          .failFast(() -> {
+            assertThat(node.isAlive()).as(Files.readString(output)).isTrue();
+          })
           .ignoreExceptionsInstanceOf(SQLException.class)
           .until(() -> ask(ports.get(1), query), answer -> true);
     } finally {

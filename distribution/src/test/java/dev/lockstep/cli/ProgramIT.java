@@ -19,9 +19,9 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The program of the unpacked archive: how it finds itself and Java. */
 @Tag("slow")
@@ -63,12 +63,11 @@ final class ProgramIT {
     try (Stream<Path> files = Files.walk(repository)) {
       assertThat(files.filter(file -> file.toString().matches(".*lockstep-(sql|jdbc)-.*\\.jar")))
           .hasSize(2)
-          .allSatisfy(
-              jar -> {
-                Path library = installation.home().resolve("lib").resolve(jar.getFileName());
-                assertThat(Files.isSymbolicLink(jar)).isFalse();
-                assertThat(Files.isSameFile(jar, library)).isTrue();
-              });
+          .allSatisfy(jar -> {
+            Path library = installation.home().resolve("lib").resolve(jar.getFileName());
+            assertThat(Files.isSymbolicLink(jar)).isFalse();
+            assertThat(Files.isSameFile(jar, library)).isTrue();
+          });
     }
   }
 

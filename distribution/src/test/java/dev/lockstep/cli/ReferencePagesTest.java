@@ -32,11 +32,10 @@ final class ReferencePagesTest {
   void functionsAreThoseOfTheTable(@TempDir Path directory) throws Exception {
     try (FunctionResults results = new FunctionResults(directory)) {
       new GeneratedPage("reference/FUNCTIONS.md")
-          .assertCurrent(
-              part ->
-                  part.equals("table")
-                      ? FunctionReference.exampleTable()
-                      : FunctionReference.sections(results));
+          .assertCurrent(part ->
+              part.equals("table")
+                  ? FunctionReference.exampleTable()
+                  : FunctionReference.sections(results));
     }
   }
 
@@ -45,11 +44,10 @@ final class ReferencePagesTest {
     GeneratedPage page = new GeneratedPage("reference/ERRORS.md");
     String written = page.text();
 
-    page.assertCurrent(
-        part ->
-            part.equals("exceptions")
-                ? ErrorReference.exceptions()
-                : ErrorReference.table(part, written));
+    page.assertCurrent(part ->
+        part.equals("exceptions")
+            ? ErrorReference.exceptions()
+            : ErrorReference.table(part, written));
 
     assertThat(EXPLAINED_ERROR.matcher(page.text()).results().map(row -> row.group(1)))
         .as("the SQLSTATEs whose row in ERRORS.md is filled in")

@@ -72,11 +72,10 @@ final class SimulatedContainers implements AutoCloseable {
     script.add("export PATH=" + quoted(directory.resolve("bin").toString()) + ":$PATH");
     container
         .environment()
-        .forEach(
-            (name, value) -> {
-              String simulated = value.equals("0.0.0.0") ? address : outside(container, value);
-              script.add("export " + name + "=" + quoted(simulated));
-            });
+        .forEach((name, value) -> {
+          String simulated = value.equals("0.0.0.0") ? address : outside(container, value);
+          script.add("export " + name + "=" + quoted(simulated));
+        });
     for (Map.Entry<String, Path> mount : container.mounts().entrySet()) {
       Files.createDirectories(mount.getValue());
     }

@@ -62,22 +62,21 @@ final class TutorialIT {
         .atMost(PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(
-            () -> {
-              run(shell, "grep '^http' web.log\n");
-              String console =
-                  shell
-                      .output()
-                      .lines()
-                      .filter(line -> line.startsWith("http"))
-                      .findFirst()
-                      .orElseThrow();
-              try (InputStream history = URI.create(console + "api/history").toURL().openStream()) {
-                assertThat(history)
-                    .asString(StandardCharsets.UTF_8)
-                    .contains("n1 has started", "leads in term");
-              }
-            });
+        .untilAsserted(() -> {
+          run(shell, "grep '^http' web.log\n");
+          String console =
+              shell
+                  .output()
+                  .lines()
+                  .filter(line -> line.startsWith("http"))
+                  .findFirst()
+                  .orElseThrow();
+          try (InputStream history = URI.create(console + "api/history").toURL().openStream()) {
+            assertThat(history)
+                .asString(StandardCharsets.UTF_8)
+                .contains("n1 has started", "leads in term");
+          }
+        });
   }
 
   private static void follow(BashSession shell, String commands, String output) throws IOException {
@@ -88,13 +87,12 @@ final class TutorialIT {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              if (repeatable) {
-                run(shell, commands);
-              }
-              assertThat(shell.output()).as(commands).containsSubsequence(output.split("[\n…]+"));
-            });
+        .untilAsserted(() -> {
+          if (repeatable) {
+            run(shell, commands);
+          }
+          assertThat(shell.output()).as(commands).containsSubsequence(output.split("[\n…]+"));
+        });
   }
 
   private static void run(BashSession shell, String commands) throws IOException {

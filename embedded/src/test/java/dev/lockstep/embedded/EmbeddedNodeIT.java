@@ -151,15 +151,14 @@ class EmbeddedNodeIT {
       await()
           .atMost(PATIENCE)
           .ignoreExceptionsInstanceOf(IOException.class)
-          .until(
-              () ->
-                  LeaderCall.ask(List.of(seed), Members.class, new GetMembers(), 5_000).settled()
-                      && nodes.stream()
-                              .filter(node -> node.status().role() != Role.STOPPED)
-                              .map(node -> node.status().digest())
-                              .distinct()
-                              .count()
-                          == 1);
+          .until(() ->
+              LeaderCall.ask(List.of(seed), Members.class, new GetMembers(), 5_000).settled()
+                  && nodes.stream()
+                          .filter(node -> node.status().role() != Role.STOPPED)
+                          .map(node -> node.status().digest())
+                          .distinct()
+                          .count()
+                      == 1);
       // A majority is left without the first one.
       nodes.get(0).kill();
       assertThat(sum("jdbc:lockstep://localhost:" + nodes.get(1).clientPort() + "/shop"))

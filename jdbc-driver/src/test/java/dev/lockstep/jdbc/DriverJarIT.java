@@ -60,11 +60,10 @@ final class DriverJarIT {
     try (JarFile file = new JarFile(jar.toFile())) {
       assertThat(entries(file))
           .extracting(JarEntry::getName)
-          .allMatch(
-              name ->
-                  name.startsWith("dev/lockstep/jdbc/")
-                      || name.startsWith("META-INF/")
-                      || name.equals("module-info.class"))
+          .allMatch(name ->
+              name.startsWith("dev/lockstep/jdbc/")
+                  || name.startsWith("META-INF/")
+                  || name.equals("module-info.class"))
           .contains(
               "module-info.class",
               "META-INF/LICENSE",

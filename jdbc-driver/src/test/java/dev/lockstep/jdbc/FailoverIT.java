@@ -168,11 +168,10 @@ final class FailoverIT {
     try {
       // A node that is asked for the second time has said once that nobody leads.
       Thread observer =
-          new Thread(
-              () -> {
-                await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > 3);
-                election.start();
-              });
+          new Thread(() -> {
+            await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > 3);
+            election.start();
+          });
       observer.start();
       try (Connection connection = connect("")) {
         assertThat(write(connection, "INSERT 1")).isEqualTo(1);

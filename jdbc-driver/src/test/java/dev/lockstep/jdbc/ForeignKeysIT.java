@@ -61,15 +61,14 @@ final class ForeignKeysIT {
   /** Settings and what was run with them, in their order. */
   private List<String> story() {
     return cluster.received(ClientMessage.class).stream()
-        .map(
-            message ->
-                message instanceof Configure configure
-                    ? configure.foreignKeys() ? "on" : "off"
-                    : message instanceof Execute execute && !execute.session().isNone()
-                        ? execute.calls().get(0).sql()
-                        : message instanceof Resume
-                            ? "resume"
-                            : message instanceof Commit ? "commit" : "")
+        .map(message ->
+            message instanceof Configure configure
+                ? configure.foreignKeys() ? "on" : "off"
+                : message instanceof Execute execute && !execute.session().isNone()
+                    ? execute.calls().get(0).sql()
+                    : message instanceof Resume
+                        ? "resume"
+                        : message instanceof Commit ? "commit" : "")
         .filter(part -> !part.isEmpty())
         .toList();
   }

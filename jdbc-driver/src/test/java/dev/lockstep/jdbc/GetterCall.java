@@ -122,12 +122,11 @@ record GetterCall(String name, Method byNumber, List<Object> arguments) {
   }
 
   Outcome byLabel(ResultSet row, String label) {
-    return Outcome.of(
-        () -> {
-          Class<?>[] parameters = byNumber.getParameterTypes();
-          parameters[0] = String.class;
-          return call(row, ResultSet.class.getMethod(byNumber.getName(), parameters), label);
-        });
+    return Outcome.of(() -> {
+      Class<?>[] parameters = byNumber.getParameterTypes();
+      parameters[0] = String.class;
+      return call(row, ResultSet.class.getMethod(byNumber.getName(), parameters), label);
+    });
   }
 
   private Object call(ResultSet row, Method method, Object column) throws Exception {

@@ -151,12 +151,10 @@ final class LargeBatchIT {
   void aTransactionWhoseHalfBatchCannotBeUndoneIsEnded() throws SQLException {
     connection.setAutoCommit(false);
     execute("INSERT 0");
-    cluster.intercept(
-        message ->
-            message instanceof Execute execute
-                    && execute.calls().get(0).sql().startsWith("ROLLBACK TO")
-                ? Reaction.fail(FailureKind.STATEMENT, "57014")
-                : null);
+    cluster.intercept(message ->
+        message instanceof Execute execute && execute.calls().get(0).sql().startsWith("ROLLBACK TO")
+            ? Reaction.fail(FailureKind.STATEMENT, "57014")
+            : null);
     runWithBadEnd(70_000);
     SQLException refusal = catchThrowableOfType(SQLException.class, connection::commit);
     assertThat(refusal.getSQLState()).isEqualTo("25P02");

@@ -129,25 +129,24 @@ final class LostMessagesIT {
     int before = cluster.applied().size();
     int[] messages = {0};
     boolean[] conflict = {false};
-    cluster.intercept(
-        message -> {
-          if (!isCounted(message)) {
-            return null;
-          }
-          messages[0]++;
-          if (overtaken && message instanceof Resume) {
-            overtaken = false;
-            cluster.applyProposed();
-            cluster.lay("SELECT 1", CHANGED);
-            conflict[0] = true;
-          }
-          for (Fault fault : faults) {
-            if (fault.message() == messages[0]) {
-              return lose(fault, message, conflict);
-            }
-          }
-          return null;
-        });
+    cluster.intercept(message -> {
+      if (!isCounted(message)) {
+        return null;
+      }
+      messages[0]++;
+      if (overtaken && message instanceof Resume) {
+        overtaken = false;
+        cluster.applyProposed();
+        cluster.lay("SELECT 1", CHANGED);
+        conflict[0] = true;
+      }
+      for (Fault fault : faults) {
+        if (fault.message() == messages[0]) {
+          return lose(fault, message, conflict);
+        }
+      }
+      return null;
+    });
     String told;
     try (Connection connection = DriverManager.getConnection(cluster.url(""))) {
       connection.setAutoCommit(false);
@@ -205,11 +204,10 @@ final class LostMessagesIT {
     Loss loss = fault.loss();
     boolean inTheLog = loss == Loss.IN_THE_LOG || loss == Loss.IN_THE_LOG_AND_OVERTAKEN;
     if (inTheLog && message instanceof Commit) {
-      return cluster.proposeAndCut(
-          () -> {
-            overtaken = loss == Loss.IN_THE_LOG_AND_OVERTAKEN;
-            after(fault, conflict);
-          });
+      return cluster.proposeAndCut(() -> {
+        overtaken = loss == Loss.IN_THE_LOG_AND_OVERTAKEN;
+        after(fault, conflict);
+      });
     }
     return (client, requestId, normal) -> {
       var answer = loss.carriedOut ? normal.carryOut() : null;

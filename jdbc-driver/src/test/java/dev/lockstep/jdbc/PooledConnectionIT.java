@@ -236,15 +236,14 @@ final class PooledConnectionIT {
     for (int i = 0; i < rounds; i++) {
       Connection handle = pooled.getConnection();
       CompletableFuture<Void> other =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  together.await();
-                  handle.close();
-                } catch (Exception e) {
-                  throw new AssertionError(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              together.await();
+              handle.close();
+            } catch (Exception e) {
+              throw new AssertionError(e);
+            }
+          });
       together.await();
       handle.close();
       other.get();

@@ -208,18 +208,15 @@ final class RoundTripPropertyTest {
         seconds.flatMap(second -> nanos.map(nano -> Instant.ofEpochSecond(second, nano)));
     Arbitrary<Instant> changes =
         zones()
-            .flatMap(
-                zone ->
-                    Arbitraries.integers()
-                        .between(-7_200, 7_200)
-                        .map(
-                            offset -> {
-                              var change =
-                                  zone.getRules()
-                                      .nextTransition(Instant.parse("2026-05-01T00:00:00Z"));
-                              return (change == null ? Instant.EPOCH : change.getInstant())
-                                  .plusSeconds(offset);
-                            }));
+            .flatMap(zone ->
+                Arbitraries.integers()
+                    .between(-7_200, 7_200)
+                    .map(offset -> {
+                      var change =
+                          zone.getRules().nextTransition(Instant.parse("2026-05-01T00:00:00Z"));
+                      return (change == null ? Instant.EPOCH : change.getInstant())
+                          .plusSeconds(offset);
+                    }));
     return Arbitraries.oneOf(any, changes);
   }
 

@@ -195,20 +195,19 @@ record SetterCall(String name, Method method, Object value, List<Object> rest) {
   }
 
   Outcome on(PreparedStatement statement) {
-    return Outcome.of(
-        () -> {
-          List<Object> all = new ArrayList<>(rest);
-          all.add(0, argument());
-          all.add(0, 1);
-          try {
-            return method.invoke(statement, all.toArray());
-          } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof Exception cause) {
-              throw cause;
-            }
-            throw new LinkageError("in " + name, e.getCause());
-          }
-        });
+    return Outcome.of(() -> {
+      List<Object> all = new ArrayList<>(rest);
+      all.add(0, argument());
+      all.add(0, 1);
+      try {
+        return method.invoke(statement, all.toArray());
+      } catch (InvocationTargetException e) {
+        if (e.getCause() instanceof Exception cause) {
+          throw cause;
+        }
+        throw new LinkageError("in " + name, e.getCause());
+      }
+    });
   }
 
   /**

@@ -194,13 +194,12 @@ final class SettersAndGettersIT {
   static void open() throws SQLException {
     TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
     cluster = new FakeCluster(1);
-    cluster.intercept(
-        message ->
-            message instanceof Describe
-                ? (client, requestId, normal) ->
-                    new Described(
-                        true, List.of(new ValueInfo(type, WireNullability.POSSIBLE)), List.of())
-                : null);
+    cluster.intercept(message ->
+        message instanceof Describe
+            ? (client, requestId, normal) ->
+                new Described(
+                    true, List.of(new ValueInfo(type, WireNullability.POSSIBLE)), List.of())
+            : null);
     connection = DriverManager.getConnection(cluster.url(""));
     database = StoredRow.table("jdbc:sqlite::memory:");
   }

@@ -324,10 +324,8 @@ final class StatementIT {
     try (Statement statement = connection.createStatement()) {
       cluster.next(Execute.class, Reaction.hang());
       CompletableFuture<Throwable> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      SQLException.class, () -> statement.executeQuery("SELECT 1")));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(SQLException.class, () -> statement.executeQuery("SELECT 1")));
       await().atMost(PATIENCE).until(() -> !cluster.received(Execute.class).isEmpty());
       statement.cancel();
       SQLException cancelled = (SQLException) failure.get();
@@ -412,10 +410,8 @@ final class StatementIT {
     try (Statement statement = connection.createStatement()) {
       cluster.next(Execute.class, Reaction.hang());
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      SQLException.class, () -> statement.executeQuery("SELECT 1")));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(SQLException.class, () -> statement.executeQuery("SELECT 1")));
       await().atMost(PATIENCE).until(() -> cluster.received(Ping.class).size() >= 3);
       statement.cancel();
       assertThat(failure.get().getSQLState()).isEqualTo("57014");
@@ -428,10 +424,8 @@ final class StatementIT {
     cluster.loseLeader();
     try (Statement statement = connection.createStatement()) {
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      SQLException.class, () -> statement.executeUpdate("INSERT 1")));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(SQLException.class, () -> statement.executeUpdate("INSERT 1")));
       int greetings = cluster.received(Hello.class).size();
       await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > greetings + 1);
       statement.cancel();
@@ -445,10 +439,8 @@ final class StatementIT {
     cluster.loseLeader();
     Statement statement = connection.createStatement();
     CompletableFuture<SQLException> failure =
-        CompletableFuture.supplyAsync(
-            () ->
-                catchThrowableOfType(
-                    SQLException.class, () -> statement.executeUpdate("INSERT 1")));
+        CompletableFuture.supplyAsync(() ->
+            catchThrowableOfType(SQLException.class, () -> statement.executeUpdate("INSERT 1")));
     int greetings = cluster.received(Hello.class).size();
     await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > greetings + 1);
     connection.abort(Runnable::run);
@@ -493,9 +485,8 @@ final class StatementIT {
     cluster.next(Execute.class, Reaction.hang());
     Statement statement = connection.createStatement();
     CompletableFuture<SQLException> failure =
-        CompletableFuture.supplyAsync(
-            () ->
-                catchThrowableOfType(SQLException.class, () -> statement.executeQuery("SELECT 1")));
+        CompletableFuture.supplyAsync(() ->
+            catchThrowableOfType(SQLException.class, () -> statement.executeQuery("SELECT 1")));
     await().atMost(PATIENCE).until(() -> !cluster.received(Execute.class).isEmpty());
     connection.abort(Runnable::run);
     assertThat(failure.get().getSQLState()).isEqualTo("08006");

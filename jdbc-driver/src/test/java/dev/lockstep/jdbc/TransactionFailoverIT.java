@@ -405,15 +405,14 @@ final class TransactionFailoverIT {
       cluster.next(Execute.class, Reaction.cut());
       cluster.next(Resume.class, Reaction.hang());
       Thread canceller =
-          new Thread(
-              () -> {
-                await().atMost(PATIENCE).until(() -> !cluster.received(Resume.class).isEmpty());
-                try {
-                  statement.cancel();
-                } catch (SQLException e) {
-                  throw new AssertionError(e);
-                }
-              });
+          new Thread(() -> {
+            await().atMost(PATIENCE).until(() -> !cluster.received(Resume.class).isEmpty());
+            try {
+              statement.cancel();
+            } catch (SQLException e) {
+              throw new AssertionError(e);
+            }
+          });
       canceller.start();
       assertState(() -> statement.executeUpdate("INSERT 2"), "57014");
       canceller.join();
@@ -430,14 +429,13 @@ final class TransactionFailoverIT {
     cluster.loseLeader();
     AtomicReference<SQLException> failure = new AtomicReference<>();
     Thread worker =
-        new Thread(
-            () -> {
-              try {
-                write(connection, "INSERT 2");
-              } catch (SQLException e) {
-                failure.set(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            write(connection, "INSERT 2");
+          } catch (SQLException e) {
+            failure.set(e);
+          }
+        });
     int sent = cluster.received(Execute.class).size();
     worker.start();
     await().atMost(PATIENCE).until(() -> cluster.received(Execute.class).size() > sent);
@@ -516,11 +514,10 @@ final class TransactionFailoverIT {
       write(connection, "INSERT 1");
       cluster.next(
           Commit.class,
-          Reaction.cut(
-              () -> {
-                cluster.lay("SELECT 1", rows(2));
-                cluster.elect(1);
-              }));
+          Reaction.cut(() -> {
+            cluster.lay("SELECT 1", rows(2));
+            cluster.elect(1);
+          }));
       assertState(connection::commit, "40001");
       write(connection, "INSERT 2");
       connection.commit();

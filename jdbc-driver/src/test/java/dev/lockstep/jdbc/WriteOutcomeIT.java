@@ -209,13 +209,12 @@ final class WriteOutcomeIT {
    * Makes {@link #PAYMENT} a write, whose attempts without the read-only flag get this reaction.
    */
   private void paymentsGet(Reaction reaction) {
-    cluster.intercept(
-        message -> {
-          if (!(message instanceof Execute execute)) {
-            return null;
-          }
-          return execute.readOnly() ? Reaction.fail(FailureKind.STATEMENT, "25006") : reaction;
-        });
+    cluster.intercept(message -> {
+      if (!(message instanceof Execute execute)) {
+        return null;
+      }
+      return execute.readOnly() ? Reaction.fail(FailureKind.STATEMENT, "25006") : reaction;
+    });
   }
 
   @Test
@@ -278,12 +277,11 @@ final class WriteOutcomeIT {
   void aWriteOfAUserWhoIsNotLetInAnyMoreIsInDoubt() {
     cluster.next(
         Execute.class,
-        Reaction.doAndCut(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                cluster.greetWith(i, new Failure(FailureKind.STATEMENT, "28P01", "no such user"));
-              }
-            }));
+        Reaction.doAndCut(() -> {
+          for (int i = 0; i < 3; i++) {
+            cluster.greetWith(i, new Failure(FailureKind.STATEMENT, "28P01", "no such user"));
+          }
+        }));
     assertState(() -> write("INSERT 1"), "08007");
   }
 

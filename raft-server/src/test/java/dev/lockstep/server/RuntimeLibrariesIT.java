@@ -27,11 +27,10 @@ final class RuntimeLibrariesIT {
   private record Line(List<String> names, String versions, String licence) {
     boolean names(String artifact) {
       return names.stream()
-          .anyMatch(
-              name ->
-                  name.endsWith("*")
-                      ? artifact.startsWith(name.substring(0, name.length() - 1))
-                      : artifact.equals(name));
+          .anyMatch(name ->
+              name.endsWith("*")
+                  ? artifact.startsWith(name.substring(0, name.length() - 1))
+                  : artifact.equals(name));
     }
   }
 

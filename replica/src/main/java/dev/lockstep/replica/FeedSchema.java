@@ -99,9 +99,8 @@ record FeedSchema(
     return all.stream().noneMatch(each -> SchemaView.schemaIn(each) != null)
         ? List.of()
         : ofType(all, "view")
-            .filter(
-                each ->
-                    SchemaView.schemaIn(each) != null || each.name().equals(SchemaNameView.NAME))
+            .filter(each ->
+                SchemaView.schemaIn(each) != null || each.name().equals(SchemaNameView.NAME))
             .toList();
   }
 

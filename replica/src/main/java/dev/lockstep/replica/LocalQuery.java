@@ -80,12 +80,11 @@ final class LocalQuery {
     this.columns =
         IntStream.range(0, statement.columns().size())
             .mapToObj(i -> statement.mode().shown(statement.columns(), i))
-            .map(
-                column ->
-                    new Column(
-                        column.label(),
-                        column.table(),
-                        StoredTypeName.forDriver(column.declaredType())))
+            .map(column ->
+                new Column(
+                    column.label(),
+                    column.table(),
+                    StoredTypeName.forDriver(column.declaredType())))
             .toList();
     this.warning = String.join("; ", statement.mode().warnings());
   }

@@ -82,12 +82,11 @@ final class OverlappingReadsIT extends ShopFixture {
         .atMost(PATIENCE)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              insert(table, bytes);
-              assertThat(Files.size(wal)).isLessThan(5 * WalLimit.BYTES_MAX);
-              return saltOf(wal) != salt;
-            });
+        .until(() -> {
+          insert(table, bytes);
+          assertThat(Files.size(wal)).isLessThan(5 * WalLimit.BYTES_MAX);
+          return saltOf(wal) != salt;
+        });
   }
 
   private void insert(String table, int bytes) throws SQLException {
@@ -108,16 +107,15 @@ final class OverlappingReadsIT extends ShopFixture {
     execute(connection, query);
     long holdMillis = 50 + 7L * readers.size();
     FutureTask<Void> reader =
-        new FutureTask<>(
-            () -> {
-              try (connection) {
-                while (!stop.await(holdMillis, TimeUnit.MILLISECONDS)) {
-                  connection.commit();
-                  execute(connection, query);
-                }
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          try (connection) {
+            while (!stop.await(holdMillis, TimeUnit.MILLISECONDS)) {
+              connection.commit();
+              execute(connection, query);
+            }
+          }
+          return null;
+        });
     readers.add(reader);
     new Thread(reader).start();
   }

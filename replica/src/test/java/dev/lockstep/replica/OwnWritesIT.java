@@ -80,19 +80,16 @@ final class OwnWritesIT {
     }
     // The pool closes connections in the background.
     patiently()
-        .until(
-            () ->
-                ReplicaStatus.all().stream()
-                    .noneMatch(open -> open.directory().startsWith(directory)));
+        .until(() ->
+            ReplicaStatus.all().stream().noneMatch(open -> open.directory().startsWith(directory)));
   }
 
   private void awaitProgress(Connection watcher, List<Future<?>> work) {
     long wanted = known.get() + 40;
     patiently()
-        .until(
-            () ->
-                work.stream().anyMatch(Future::isDone)
-                    || (known.get() >= wanted && status(watcher).ready()));
+        .until(() ->
+            work.stream().anyMatch(Future::isDone)
+                || (known.get() >= wanted && status(watcher).ready()));
   }
 
   private Void write(DataSource pool, Connection plain) throws SQLException {

@@ -132,10 +132,8 @@ final class RoutingIT extends ShopFixture {
       assertThat(remoteRows(replica, RemoteReason.LIMIT, NAMES)).hasSize(3_000);
 
       endless.setQueryTimeout(1);
-      assertThatThrownBy(
-              () ->
-                  endless.execute(
-                      "SELECT count(*) FROM product a, product b, product c, product d"))
+      assertThatThrownBy(() ->
+              endless.execute("SELECT count(*) FROM product a, product b, product c, product d"))
           .hasFieldOrPropertyWithValue("SQLState", "57014");
       assertThat(localRows(replica, "SELECT max(id) FROM product")).containsExactly("3000");
     }

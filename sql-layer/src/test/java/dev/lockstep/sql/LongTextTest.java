@@ -137,14 +137,13 @@ final class LongTextTest {
     for (int i = 0; i < 4; i++) {
       String text = "CREATE TABLE a" + i + "(b); CREATE TABLE b" + i + "(c);" + filler;
       Thread thread =
-          new Thread(
-              () -> {
-                try {
-                  analyzer.analyze(text, holding(begun, go));
-                } catch (Exception e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          new Thread(() -> {
+            try {
+              analyzer.analyze(text, holding(begun, go));
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          });
       thread.start();
       threads.add(thread);
     }

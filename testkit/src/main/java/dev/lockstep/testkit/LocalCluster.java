@@ -171,9 +171,8 @@ public final class LocalCluster implements AutoCloseable {
                         machine, () -> tampering.getOrDefault(id, UnaryOperator.identity())),
                     config
                         .security()
-                        .peerAccess(
-                            (host, port) ->
-                                !cutOff.contains(port) && !cutOff.contains(member.raftPort())))));
+                        .peerAccess((host, port) ->
+                            !cutOff.contains(port) && !cutOff.contains(member.raftPort())))));
   }
 
   /** Stops a node gracefully. If the node is the leader, it transfers leadership first. */

@@ -358,18 +358,16 @@ class HranaIT {
   @Test
   void aSecondRequestCancelsTheFirstAndItsLaterStatements() {
     CompletableFuture<WebClient.Response> first =
-        CompletableFuture.supplyAsync(
-            () ->
-                client.with("Lockstep-Request-Id", "r1").stream()
-                    .post(
-                        ClientStream.execute(ENDLESS + "SELECT count(*) FROM c"),
-                        ClientStream.execute("INSERT INTO t VALUES (1, 1)")));
+        CompletableFuture.supplyAsync(() ->
+            client.with("Lockstep-Request-Id", "r1").stream()
+                .post(
+                    ClientStream.execute(ENDLESS + "SELECT count(*) FROM c"),
+                    ClientStream.execute("INSERT INTO t VALUES (1, 1)")));
 
     await()
         .atMost(TestPorts.PATIENCE)
-        .until(
-            () ->
-                client.post("api/cancel", Map.of("id", "r1")).json().get("cancelled").asBoolean());
+        .until(() ->
+            client.post("api/cancel", Map.of("id", "r1")).json().get("cancelled").asBoolean());
 
     assertThat(first.join().json().findValuesAsText("sqlstate")).containsExactly("57014", "57014");
     assertThat(client.run("SELECT count(*) FROM t")).isEqualTo("0");

@@ -92,11 +92,10 @@ final class WebBenchmark {
   private static long[] overJdbc(String url, String sql) throws Exception {
     try (Connection connection = DriverManager.getConnection(url);
         PreparedStatement statement = connection.prepareStatement(sql)) {
-      return repeat(
-          argument -> {
-            statement.setInt(1, argument);
-            statement.execute();
-          });
+      return repeat(argument -> {
+        statement.setInt(1, argument);
+        statement.execute();
+      });
     }
   }
 
@@ -107,14 +106,13 @@ final class WebBenchmark {
             + "\",\"args\":[{\"type\":\"integer\",\"value\":\"";
     String after = "\"}]}},{\"type\":\"close\"}]}";
     try (HttpSocket socket = new HttpSocket(port)) {
-      return repeat(
-          argument -> {
-            String body =
-                socket.send(HttpSocket.post("/v2/pipeline", "", before + argument + after)).body();
-            if (!body.contains("affected_row_count")) {
-              throw new AssertionError(body);
-            }
-          });
+      return repeat(argument -> {
+        String body =
+            socket.send(HttpSocket.post("/v2/pipeline", "", before + argument + after)).body();
+        if (!body.contains("affected_row_count")) {
+          throw new AssertionError(body);
+        }
+      });
     }
   }
 

@@ -80,11 +80,10 @@ final class WebFailoverIT {
       // Feeds need the newest format, on which a slow node may not have agreed yet.
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                client.attempt("CREATE FEED f ON t KEEP 1 DAY");
-                return client.run("SELECT count(*) FROM lockstep.feeds").equals("1");
-              });
+          .until(() -> {
+            client.attempt("CREATE FEED f ON t KEEP 1 DAY");
+            return client.run("SELECT count(*) FROM lockstep.feeds").equals("1");
+          });
       try (EventClient changes = new EventClient(client, "events/feeds/f", "");
           EventClient counts =
               new EventClient(client, "events/query", "{\"sql\": \"SELECT count(*) FROM t\"}")) {

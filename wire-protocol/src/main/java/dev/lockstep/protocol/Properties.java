@@ -9,11 +9,10 @@ final class Properties {
 
   static void encode(WireWriter out, Map<String, String> properties) {
     out.writeVarInt(properties.size());
-    properties.forEach(
-        (name, value) -> {
-          out.writeString(name);
-          out.writeString(value);
-        });
+    properties.forEach((name, value) -> {
+      out.writeString(name);
+      out.writeString(value);
+    });
   }
 
   static Map<String, String> decode(WireReader in) {

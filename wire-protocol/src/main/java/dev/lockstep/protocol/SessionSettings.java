@@ -80,12 +80,11 @@ public final class SessionSettings {
    */
   public static SessionSettings ofProperties(Map<String, String> properties) {
     Map<String, String> values = new TreeMap<>();
-    properties.forEach(
-        (name, value) -> {
-          if (name.startsWith(PROPERTY_PREFIX)) {
-            values.put(name.substring(PROPERTY_PREFIX.length()), value);
-          }
-        });
+    properties.forEach((name, value) -> {
+      if (name.startsWith(PROPERTY_PREFIX)) {
+        values.put(name.substring(PROPERTY_PREFIX.length()), value);
+      }
+    });
     return of(values).checked(1);
   }
 

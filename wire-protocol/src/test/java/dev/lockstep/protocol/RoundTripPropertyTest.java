@@ -142,38 +142,35 @@ final class RoundTripPropertyTest {
   private static Arbitrary<ClientMessage> resumes() {
     Arbitrary<ScriptStep> steps =
         Combinators.combine(numbers(), ints(), calls().list().ofMinSize(1).ofMaxSize(3))
-            .as(
-                (number, size, calls) ->
-                    new ScriptStep(
-                        size % 2 == 0 ? GeneratedKeys.NONE : GeneratedKeys.KEY,
-                        size,
-                        number,
-                        calls,
-                        seen(number).digest(),
-                        size % 3 == 0
-                            ? List.of()
-                            : List.of(
-                                new ScriptStep.Fetched(size % 7, seen(number), size % 2 == 0))));
+            .as((number, size, calls) ->
+                new ScriptStep(
+                    size % 2 == 0 ? GeneratedKeys.NONE : GeneratedKeys.KEY,
+                    size,
+                    number,
+                    calls,
+                    seen(number).digest(),
+                    size % 3 == 0
+                        ? List.of()
+                        : List.of(new ScriptStep.Fetched(size % 7, seen(number), size % 2 == 0))));
     return Combinators.combine(
             sessions(),
             numbers().filter(number -> number > 0),
             ints(),
             Arbitraries.of(Consistency.class),
             steps.list().ofMinSize(1).ofMaxSize(3))
-        .as(
-            (session, number, size, consistency, script) ->
-                new TransactionRequest.Resume(
-                    session,
-                    number,
-                    size % 2 == 0,
-                    options(size),
-                    number,
-                    ~number,
-                    size,
-                    consistency,
-                    number,
-                    size,
-                    size % 4 == 1 ? List.of() : script));
+        .as((session, number, size, consistency, script) ->
+            new TransactionRequest.Resume(
+                session,
+                number,
+                size % 2 == 0,
+                options(size),
+                number,
+                ~number,
+                size,
+                consistency,
+                number,
+                size,
+                size % 4 == 1 ? List.of() : script));
   }
 
   private static TransactionParameters options(int size) {
@@ -208,40 +205,38 @@ final class RoundTripPropertyTest {
             numbers(),
             Arbitraries.of(Consistency.class),
             calls().list().ofMinSize(1).ofMaxSize(4))
-        .as(
-            (session, number, expectation, key, size, other, consistency, calls) ->
-                new ClientMessage.Execute(
-                    session,
-                    number,
-                    other,
-                    other == 0 || size % 3 == 0 ? null : options(size),
-                    size % 2 == 0,
-                    expectation,
-                    key,
-                    size,
-                    number,
-                    size,
-                    consistency,
-                    other,
-                    size,
-                    seen(number),
-                    calls,
-                    other != 0 && size % 5 < 2,
-                    other == 0 && size % 5 == 0));
+        .as((session, number, expectation, key, size, other, consistency, calls) ->
+            new ClientMessage.Execute(
+                session,
+                number,
+                other,
+                other == 0 || size % 3 == 0 ? null : options(size),
+                size % 2 == 0,
+                expectation,
+                key,
+                size,
+                number,
+                size,
+                consistency,
+                other,
+                size,
+                seen(number),
+                calls,
+                other != 0 && size % 5 < 2,
+                other == 0 && size % 5 == 0));
   }
 
   private static Arbitrary<StatementCall> calls() {
     return Arbitraries.integers()
         .between(1, 4)
-        .flatMap(
-            width ->
-                values()
-                    .array(Object[].class)
-                    .ofSize(width)
-                    .list()
-                    .ofMinSize(1)
-                    .ofMaxSize(5)
-                    .flatMap(rows -> texts().map(sql -> new StatementCall(sql, rows))));
+        .flatMap(width ->
+            values()
+                .array(Object[].class)
+                .ofSize(width)
+                .list()
+                .ofMinSize(1)
+                .ofMaxSize(5)
+                .flatMap(rows -> texts().map(sql -> new StatementCall(sql, rows))));
   }
 
   @Provide
@@ -254,25 +249,23 @@ final class RoundTripPropertyTest {
         Combinators.combine(numbers(), Arbitraries.of(true, false), results().list().ofMaxSize(4))
             .as(ServerMessage.Executed::new),
         Combinators.combine(numbers(), Arbitraries.longs(), results().list().ofMaxSize(4))
-            .as(
-                (number, seed, results) ->
-                    new ServerMessage.Stepped(
-                        new Receipt(number, seed, new Fingerprint(seed, ~seed)),
-                        new ServerMessage.Executed(number, false, results),
-                        null,
-                        seed % 2 == 0,
-                        seed % 3 == 0)),
+            .as((number, seed, results) ->
+                new ServerMessage.Stepped(
+                    new Receipt(number, seed, new Fingerprint(seed, ~seed)),
+                    new ServerMessage.Executed(number, false, results),
+                    null,
+                    seed % 2 == 0,
+                    seed % 3 == 0)),
         Combinators.combine(rows(), Arbitraries.of(true, false))
             .as((rows, last) -> new ServerMessage.Rows(RowBatch.of(rows), last)),
         Combinators.combine(Arbitraries.of(true, false), columns().list().ofMaxSize(4))
-            .as(
-                (writes, columns) ->
-                    new ServerMessage.Described(
-                        writes,
-                        columns.stream().map(RoundTripPropertyTest::info).toList(),
-                        columns.stream()
-                            .map(column -> new DescribedColumn(column, info(column), writes))
-                            .toList())),
+            .as((writes, columns) ->
+                new ServerMessage.Described(
+                    writes,
+                    columns.stream().map(RoundTripPropertyTest::info).toList(),
+                    columns.stream()
+                        .map(column -> new DescribedColumn(column, info(column), writes))
+                        .toList())),
         Combinators.combine(Arbitraries.of(FailureKind.class), texts(), topologies())
             .as((kind, text, t) -> new ServerMessage.Failure(kind, "40001", 5, text, 1, 2, t)),
         texts().map(text -> new AdminResponse.StatusReport(Map.of(text, text))));

@@ -58,13 +58,12 @@ public final class DatabasesBenchmark {
   }
 
   private void run(int databases, int seconds) throws Exception {
-    await(
-        () ->
-            nodes.statuses("").stream()
-                    .map(PeerStatus::parse)
-                    .filter(status -> status.agreedFormat() == status.format())
-                    .count()
-                == nodes.ids().size());
+    await(() ->
+        nodes.statuses("").stream()
+                .map(PeerStatus::parse)
+                .filter(status -> status.agreedFormat() == status.format())
+                .count()
+            == nodes.ids().size());
     measure("1 idle database", seconds);
     create(databases - 1);
     measure(databases + " idle databases", seconds);

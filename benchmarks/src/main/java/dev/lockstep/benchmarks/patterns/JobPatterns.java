@@ -44,9 +44,8 @@ public final class JobPatterns {
             "update all rows", job(client -> client.update("UPDATE item SET n = 1")), allChanged),
         beside(
             "update all rows in a batch",
-            job(
-                client ->
-                    client.batch(INCREMENT, LongStream.rangeClosed(1, rows).boxed().toList())),
+            job(client ->
+                client.batch(INCREMENT, LongStream.rangeClosed(1, rows).boxed().toList())),
             allChanged),
         beside(
             "delete all rows",
@@ -81,31 +80,28 @@ public final class JobPatterns {
   }
 
   private Role rowByRow() {
-    return job(
-        client -> {
-          for (int id = 1; id <= rows / ROWS_PER_STEP; id++) {
-            client.update(INCREMENT, id);
-          }
-        });
+    return job(client -> {
+      for (int id = 1; id <= rows / ROWS_PER_STEP; id++) {
+        client.update(INCREMENT, id);
+      }
+    });
   }
 
   /** The report also reads the table that the writers change. */
   private static Role report() {
-    return job(
-        client -> {
-          client.update(INCREMENT, 1);
-          client.numbers(
-              "SELECT count(DISTINCT item.id) + sum(account.n) FROM item"
-                  + " JOIN account ON account.id = item.rank % 100 GROUP BY item.rank");
-        });
+    return job(client -> {
+      client.update(INCREMENT, 1);
+      client.numbers(
+          "SELECT count(DISTINCT item.id) + sum(account.n) FROM item"
+              + " JOIN account ON account.id = item.rank % 100 GROUP BY item.rank");
+    });
   }
 
   private static Role createTable() {
-    return job(
-        client -> {
-          client.update("CREATE TABLE draft (id BIGINT PRIMARY KEY)");
-          client.connection().commit();
-          client.update("DROP TABLE draft");
-        });
+    return job(client -> {
+      client.update("CREATE TABLE draft (id BIGINT PRIMARY KEY)");
+      client.connection().commit();
+      client.update("DROP TABLE draft");
+    });
   }
 }

@@ -96,12 +96,11 @@ final class FromBridge {
   private static boolean needsParentheses(Join join) {
     return join.source() instanceof QueryTree.Nested group
         && group.joins().stream()
-            .anyMatch(
-                each ->
-                    each.isRightOuter()
-                        || each.natural()
-                        || !each.using().isEmpty()
-                        || needsParentheses(each));
+            .anyMatch(each ->
+                each.isRightOuter()
+                    || each.natural()
+                    || !each.using().isEmpty()
+                    || needsParentheses(each));
   }
 
   private static boolean hasCondition(Join join) {

@@ -187,12 +187,9 @@ record Intervals(List<Amount> amounts) {
   private Intervals times(SqlNode factor) {
     return new Intervals(
         amounts.stream()
-            .map(
-                amount ->
-                    new Amount(
-                        amount.unit,
-                        Template.fill("(?1) * (?2)", amount.count, factor),
-                        amount.parts))
+            .map(amount ->
+                new Amount(
+                    amount.unit, Template.fill("(?1) * (?2)", amount.count, factor), amount.parts))
             .toList());
   }
 

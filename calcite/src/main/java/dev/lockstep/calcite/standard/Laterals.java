@@ -221,18 +221,16 @@ final class Laterals {
   private List<SqlNode> all(SqlIdentifier star) {
     String only = star.names.size() > 1 ? star.names.get(star.names.size() - 2) : null;
     List<SqlNode> items = new ArrayList<>();
-    sources.forEach(
-        (name, columns) -> {
-          if (only == null || SqlNames.same(only, name)) {
-            for (int i = 0; i < columns.size(); i++) {
-              String label = Objects.requireNonNullElse(columns.get(i), "column" + (i + 1));
-              items.add(
-                  Nodes.as(
-                      laterals.containsKey(name) ? value(name, i) : Nodes.name(name, label),
-                      label));
-            }
-          }
-        });
+    sources.forEach((name, columns) -> {
+      if (only == null || SqlNames.same(only, name)) {
+        for (int i = 0; i < columns.size(); i++) {
+          String label = Objects.requireNonNullElse(columns.get(i), "column" + (i + 1));
+          items.add(
+              Nodes.as(
+                  laterals.containsKey(name) ? value(name, i) : Nodes.name(name, label), label));
+        }
+      }
+    });
     return items;
   }
 

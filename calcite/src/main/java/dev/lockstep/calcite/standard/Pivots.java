@@ -40,14 +40,12 @@ final class Pivots {
     rewriter.rewriteList(pivot.axisList);
     List<SqlNode> items = new ArrayList<>(remaining(pivot.query, pivot.usedColumnNames()));
     SqlNodeList group = items.isEmpty() ? null : Nodes.list(items);
-    pivot.forEachNameValues(
-        (valueName, values) ->
-            pivot.forEachAgg(
-                (aggregateName, aggregate) ->
-                    items.add(
-                        Nodes.as(
-                            filtered((SqlCall) aggregate, pivot.axisList, values),
-                            aggregateName == null ? valueName : valueName + "_" + aggregateName))));
+    pivot.forEachNameValues((valueName, values) ->
+        pivot.forEachAgg((aggregateName, aggregate) ->
+            items.add(
+                Nodes.as(
+                    filtered((SqlCall) aggregate, pivot.axisList, values),
+                    aggregateName == null ? valueName : valueName + "_" + aggregateName))));
     SqlSelect select = Nodes.select(Nodes.list(items), source(pivot.query), null);
     select.setGroupBy(group);
     return select;
@@ -101,30 +99,29 @@ final class Pivots {
   SqlNode columns(SqlUnpivot unpivot) throws UntranslatableException, SQLException {
     List<SqlNode> kept = remaining(unpivot.query, unpivot.usedColumnNames());
     SqlNode[] union = new SqlNode[1];
-    unpivot.forEachNameValues(
-        (columns, names) -> {
-          List<SqlNode> items = new ArrayList<>(kept);
-          SqlNodeList labels = names == null ? named(columns) : names;
-          for (int i = 0; i < unpivot.axisList.size(); i++) {
-            items.add(Nodes.as(labels.get(i), name(unpivot.axisList.get(i))));
-          }
-          SqlNode present = null;
-          for (int i = 0; i < unpivot.measureList.size(); i++) {
-            items.add(Nodes.as(columns.get(i), name(unpivot.measureList.get(i))));
-            SqlNode notNull = SqlStdOperatorTable.IS_NOT_NULL.createCall(Nodes.POS, columns.get(i));
-            present =
-                present == null
-                    ? notNull
-                    : SqlStdOperatorTable.OR.createCall(Nodes.POS, present, notNull);
-          }
-          SqlSelect select =
-              Nodes.select(
-                  Nodes.list(items), source(unpivot.query), unpivot.includeNulls ? null : present);
-          union[0] =
-              union[0] == null
-                  ? select
-                  : SqlStdOperatorTable.UNION_ALL.createCall(Nodes.POS, union[0], select);
-        });
+    unpivot.forEachNameValues((columns, names) -> {
+      List<SqlNode> items = new ArrayList<>(kept);
+      SqlNodeList labels = names == null ? named(columns) : names;
+      for (int i = 0; i < unpivot.axisList.size(); i++) {
+        items.add(Nodes.as(labels.get(i), name(unpivot.axisList.get(i))));
+      }
+      SqlNode present = null;
+      for (int i = 0; i < unpivot.measureList.size(); i++) {
+        items.add(Nodes.as(columns.get(i), name(unpivot.measureList.get(i))));
+        SqlNode notNull = SqlStdOperatorTable.IS_NOT_NULL.createCall(Nodes.POS, columns.get(i));
+        present =
+            present == null
+                ? notNull
+                : SqlStdOperatorTable.OR.createCall(Nodes.POS, present, notNull);
+      }
+      SqlSelect select =
+          Nodes.select(
+              Nodes.list(items), source(unpivot.query), unpivot.includeNulls ? null : present);
+      union[0] =
+          union[0] == null
+              ? select
+              : SqlStdOperatorTable.UNION_ALL.createCall(Nodes.POS, union[0], select);
+    });
     return union[0];
   }
 

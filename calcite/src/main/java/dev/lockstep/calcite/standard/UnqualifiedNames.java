@@ -114,9 +114,8 @@ final class UnqualifiedNames {
 
   private static boolean hasAlias(List<SqlNode> items, String column) {
     return items.stream()
-        .anyMatch(
-            item ->
-                !(item instanceof SqlIdentifier) && SqlNames.same(column, Rewriter.alias(item)));
+        .anyMatch(item ->
+            !(item instanceof SqlIdentifier) && SqlNames.same(column, Rewriter.alias(item)));
   }
 
   private static List<SqlIdentifier> mentions(SqlNode node, String column) {

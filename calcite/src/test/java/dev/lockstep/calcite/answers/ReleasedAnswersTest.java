@@ -45,9 +45,8 @@ final class ReleasedAnswersTest {
             .toList());
 
     assertThat(actual.keySet()).hasSameElementsAs(expected.keySet());
-    assertSoftly(
-        all ->
-            actual.forEach((sql, answer) -> all.assertThat(answer).isEqualTo(expected.get(sql))));
+    assertSoftly(all ->
+        actual.forEach((sql, answer) -> all.assertThat(answer).isEqualTo(expected.get(sql))));
   }
 
   private static List<String> differences() throws IOException {

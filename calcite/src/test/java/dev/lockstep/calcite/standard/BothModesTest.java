@@ -41,9 +41,8 @@ final class BothModesTest {
         .lines()
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .map(line -> line.split(" => ", 2))
-        .flatMap(
-            parts ->
-                Stream.of(false, true).map(standard -> Arguments.of(standard, parts[0], parts[1])));
+        .flatMap(parts ->
+            Stream.of(false, true).map(standard -> Arguments.of(standard, parts[0], parts[1])));
   }
 
   @ParameterizedTest
@@ -68,12 +67,11 @@ final class BothModesTest {
 
   @Test
   void standardModeTranslatesACheck() {
-    assertThatThrownBy(
-            () ->
-                run(
-                    true,
-                    "CREATE TABLE n (a INT CHECK (a BETWEEN SYMMETRIC 3 AND 1)) ;; INSERT INTO n"
-                        + " VALUES (4)"))
+    assertThatThrownBy(() ->
+            run(
+                true,
+                "CREATE TABLE n (a INT CHECK (a BETWEEN SYMMETRIC 3 AND 1)) ;; INSERT INTO n"
+                    + " VALUES (4)"))
         .hasMessageContaining("CHECK constraint failed");
   }
 

@@ -167,9 +167,8 @@ final class LockingQueryTest {
 
   @Test
   void errorAfterTheClauseHasItsPlace() {
-    assertThatThrownBy(
-            () ->
-                analyze("DELETE FROM job WHERE id IN (SELECT id FROM job FOR UPDATE) AND missing"))
+    assertThatThrownBy(() ->
+            analyze("DELETE FROM job WHERE id IN (SELECT id FROM job FOR UPDATE) AND missing"))
         .hasMessageContaining("at \"missing\"");
   }
 }

@@ -279,10 +279,8 @@ final class StandardSqlTest {
     assertThatThrownBy(
             () -> analyzer.analyze("UPDATE t SET b = b > ANY (SELECT b FROM t), a = count(*)"))
         .hasMessageContaining("misuse of aggregate");
-    assertThatThrownBy(
-            () ->
-                analyzer.analyze(
-                    "UPDATE t SET b = b > ANY (SELECT b FROM r), a = (SELECT sum(t.id))"))
+    assertThatThrownBy(() ->
+            analyzer.analyze("UPDATE t SET b = b > ANY (SELECT b FROM r), a = (SELECT sum(t.id))"))
         .hasMessageContaining("misuse of aggregate");
   }
 

@@ -242,10 +242,9 @@ final class SystemStatementsTest {
   void aRowOfTheWrongLengthIsNoticed() throws Exception {
     try (SqliteReader reader = SqliteReader.open(file)) {
       reader.begin();
-      assertThatThrownBy(
-              () ->
-                  reader.showSystem(
-                      EnumSet.of(SystemTable.LOCKS), (table, connection, rows) -> rows.add("x")))
+      assertThatThrownBy(() ->
+              reader.showSystem(
+                  EnumSet.of(SystemTable.LOCKS), (table, connection, rows) -> rows.add("x")))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }

@@ -120,13 +120,12 @@ final class WrittenSchemaPropertyTest {
             "SELECT name FROM pragma_table_info('"
                 + table
                 + "') WHERE name NOT IN ('id', 's', 'at')");
-    return Stream.generate(
-            () ->
-                pick(ACTIONS, random)
-                    .replace("$column", pick(columns, random))
-                    .replace("$type", pick(TYPES, random))
-                    .replace("$new", "n" + random.nextInt(1000))
-                    .replace("$key", "k" + random.nextInt(3)))
+    return Stream.generate(() ->
+            pick(ACTIONS, random)
+                .replace("$column", pick(columns, random))
+                .replace("$type", pick(TYPES, random))
+                .replace("$new", "n" + random.nextInt(1000))
+                .replace("$key", "k" + random.nextInt(3)))
         .limit(random.nextInt(4) == 0 ? 2 : 1)
         .collect(Collectors.joining(", ", "ALTER TABLE " + table + " ", ""));
   }

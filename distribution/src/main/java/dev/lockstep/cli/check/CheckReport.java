@@ -110,13 +110,9 @@ final class CheckReport {
 
   private static List<String> grouped(Map<String, List<String>> places) {
     List<String> lines = new ArrayList<>();
-    places.forEach(
-        (message, all) ->
-            lines.add(
-                all.get(0)
-                    + ": "
-                    + message
-                    + (all.size() > 1 ? " (" + all.size() + " times)" : "")));
+    places.forEach((message, all) ->
+        lines.add(
+            all.get(0) + ": " + message + (all.size() > 1 ? " (" + all.size() + " times)" : "")));
     return lines;
   }
 

@@ -43,10 +43,9 @@ final class MigrationTrial {
     connection.setAutoCommit(
         steps.stream()
             .map(Migration.Step::sql)
-            .allMatch(
-                sql ->
-                    sql.equalsIgnoreCase("VACUUM")
-                        || (hasRealSchemas && CONCURRENT_INDEX.matcher(sql).lookingAt())));
+            .allMatch(sql ->
+                sql.equalsIgnoreCase("VACUUM")
+                    || (hasRealSchemas && CONCURRENT_INDEX.matcher(sql).lookingAt())));
     for (Migration.Step step : steps) {
       try {
         report.ran(step, execute(step.sql()));

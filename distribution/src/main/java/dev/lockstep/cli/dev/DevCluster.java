@@ -95,12 +95,11 @@ final class DevCluster implements AutoCloseable {
         new NodeSecurity(null, new Secret(UUID.randomUUID().toString()), null, false);
     List<NodeConfig> configs =
         members.stream()
-            .map(
-                member ->
-                    new NodeConfig(NAME, member.id(), members, directory.resolve(member.id()))
-                        .withSecurity(security)
-                        .withStandardMode(standardMode)
-                        .withCollation(collation))
+            .map(member ->
+                new NodeConfig(NAME, member.id(), members, directory.resolve(member.id()))
+                    .withSecurity(security)
+                    .withStandardMode(standardMode)
+                    .withCollation(collation))
             .toList();
     // A node stores its ports in its data directory, so check that all ports are free before any
     // node starts.

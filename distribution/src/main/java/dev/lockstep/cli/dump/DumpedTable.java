@@ -52,13 +52,12 @@ record DumpedTable(String name, TableModel written, TableModel stored, List<Colu
   /** Returns the names of some columns as PostgreSQL has them, in parentheses. */
   String list(List<String> names) {
     return names.stream()
-        .map(
-            wanted ->
-                columns.stream()
-                    .map(Column::name)
-                    .filter(each -> SqlNames.same(each, wanted))
-                    .findFirst()
-                    .orElse(wanted))
+        .map(wanted ->
+            columns.stream()
+                .map(Column::name)
+                .filter(each -> SqlNames.same(each, wanted))
+                .findFirst()
+                .orElse(wanted))
         .map(SqlNames::quoted)
         .collect(Collectors.joining(", ", "(", ")"));
   }

@@ -67,14 +67,13 @@ final class PostgresText {
   String respelled(String sql) {
     String standard = ClientTokens.withStandardComments(sql);
     Words words = new Words(standard, ClientTokens.of(standard));
-    return words.replaceEach(
-        i -> {
-          if (!words.is(i, SqlToken.Type.QUOTED) || words.text(i, i + 1).startsWith("\"")) {
-            return null;
-          }
-          String name = words.unquoted(i);
-          return SqlNames.quoted(foldedNames.contains(name) ? SqlNames.lower(name) : name);
-        });
+    return words.replaceEach(i -> {
+      if (!words.is(i, SqlToken.Type.QUOTED) || words.text(i, i + 1).startsWith("\"")) {
+        return null;
+      }
+      String name = words.unquoted(i);
+      return SqlNames.quoted(foldedNames.contains(name) ? SqlNames.lower(name) : name);
+    });
   }
 
   /** Like {@link #obstacleIn}. PostgreSQL's unaccent is not immutable, so no index can have it. */

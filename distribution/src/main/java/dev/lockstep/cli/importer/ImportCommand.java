@@ -252,12 +252,11 @@ public final class ImportCommand implements Callable<Integer> {
     try (Importer importer = Importer.open(request(), resolved, properties)) {
       // Report progress only after QUIET_NANOS, so that a short import prints none.
       long begin = System.nanoTime();
-      return importer.run(
-          (doing, how) -> {
-            if (System.nanoTime() - begin > QUIET_NANOS) {
-              progress.at(doing, how);
-            }
-          });
+      return importer.run((doing, how) -> {
+        if (System.nanoTime() - begin > QUIET_NANOS) {
+          progress.at(doing, how);
+        }
+      });
     } catch (WrongOptionsException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

@@ -71,13 +71,12 @@ final class S3Upload {
       for (long start = 0; start < bytes; start += partBytes) {
         parts.add(putPart(file, id, parts.size() + 1, start, Math.min(partBytes, bytes - start)));
       }
-      s3.completeMultipartUpload(
-          request ->
-              request
-                  .bucket(bucket)
-                  .key(key)
-                  .uploadId(id)
-                  .multipartUpload(upload -> upload.parts(parts)));
+      s3.completeMultipartUpload(request ->
+          request
+              .bucket(bucket)
+              .key(key)
+              .uploadId(id)
+              .multipartUpload(upload -> upload.parts(parts)));
       complete = true;
     } finally {
       if (!complete) {

@@ -54,23 +54,22 @@ final class JsonPrinter implements RowPrinter {
   static String text(String text) {
     StringBuilder json = new StringBuilder(text.length() + 2).append('"');
     text.chars()
-        .forEach(
-            character -> {
-              switch (character) {
-                case '"' -> json.append("\\\"");
-                case '\\' -> json.append("\\\\");
-                case '\n' -> json.append("\\n");
-                case '\r' -> json.append("\\r");
-                case '\t' -> json.append("\\t");
-                default -> {
-                  if (character < ' ' || character == 0x7f) {
-                    json.append("\\u%04x".formatted(character));
-                  } else {
-                    json.append((char) character);
-                  }
-                }
+        .forEach(character -> {
+          switch (character) {
+            case '"' -> json.append("\\\"");
+            case '\\' -> json.append("\\\\");
+            case '\n' -> json.append("\\n");
+            case '\r' -> json.append("\\r");
+            case '\t' -> json.append("\\t");
+            default -> {
+              if (character < ' ' || character == 0x7f) {
+                json.append("\\u%04x".formatted(character));
+              } else {
+                json.append((char) character);
               }
-            });
+            }
+          }
+        });
     return json.append('"').toString();
   }
 }

@@ -58,11 +58,10 @@ final class RoutineDescriptions {
   private void printDefinition(RoutineView view) {
     String sql = names.inSql(view.definition()).replaceFirst("CREATE", "CREATE OR REPLACE") + ";";
     sql.lines()
-        .map(
-            line ->
-                Arrays.stream(line.split("\t", -1))
-                    .map(ValueTexts::shown)
-                    .collect(Collectors.joining("\t")))
+        .map(line ->
+            Arrays.stream(line.split("\t", -1))
+                .map(ValueTexts::shown)
+                .collect(Collectors.joining("\t")))
         .forEach(shell.out()::println);
   }
 

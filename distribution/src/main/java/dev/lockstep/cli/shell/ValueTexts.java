@@ -41,21 +41,20 @@ public final class ValueTexts {
     }
     StringBuilder shown = new StringBuilder(text.length() + 8);
     text.chars()
-        .forEach(
-            character -> {
-              switch (character) {
-                case '\n' -> shown.append("\\n");
-                case '\r' -> shown.append("\\r");
-                case '\t' -> shown.append("\\t");
-                default -> {
-                  if (Character.isISOControl(character)) {
-                    shown.append("\\x%02x".formatted(character));
-                  } else {
-                    shown.append((char) character);
-                  }
-                }
+        .forEach(character -> {
+          switch (character) {
+            case '\n' -> shown.append("\\n");
+            case '\r' -> shown.append("\\r");
+            case '\t' -> shown.append("\\t");
+            default -> {
+              if (Character.isISOControl(character)) {
+                shown.append("\\x%02x".formatted(character));
+              } else {
+                shown.append((char) character);
               }
-            });
+            }
+          }
+        });
     return shown.toString();
   }
 }

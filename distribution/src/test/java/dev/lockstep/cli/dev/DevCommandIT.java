@@ -106,17 +106,15 @@ final class DevCommandIT {
     // The query is repeated, because on a stalled machine it can time out before it is sent.
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> {
-              try (Connection connection = DriverManager.getConnection(url + "&loginTimeout=300s");
-                  Statement statement = connection.createStatement()) {
-                statement.setQueryTimeout(2);
-                assertThatThrownBy(() -> statement.executeQuery(endless))
-                    .isInstanceOf(SQLException.class);
-              }
-              assertThat(query(url, "SELECT count(*) FROM lockstep.slow_statements"))
-                  .isNotEqualTo("0");
-            });
+        .untilAsserted(() -> {
+          try (Connection connection = DriverManager.getConnection(url + "&loginTimeout=300s");
+              Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(2);
+            assertThatThrownBy(() -> statement.executeQuery(endless))
+                .isInstanceOf(SQLException.class);
+          }
+          assertThat(query(url, "SELECT count(*) FROM lockstep.slow_statements")).isNotEqualTo("0");
+        });
 
     stop();
     assertThat(directory.resolve("output.txt")).content().doesNotContain("WARN  slow");

@@ -90,10 +90,9 @@ final class ImportCommandIT {
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE many (n INTEGER)");
 
-      assertThatThrownBy(
-              () ->
-                  Importer.importCsv(
-                      file, "many", connection, (doing, how) -> Thread.currentThread().interrupt()))
+      assertThatThrownBy(() ->
+              Importer.importCsv(
+                  file, "many", connection, (doing, how) -> Thread.currentThread().interrupt()))
           .hasMessageContaining("interrupted")
           .hasMessageContaining("the first ");
 

@@ -143,11 +143,10 @@ final class AllMachinesLostIT {
   }
 
   private void awaitArchive(String database) {
-    eventually(
-        () ->
-            assertThat(run("status db1:7400 @cluster/admin --raw --database " + database))
-                .containsPattern("archive.base.index: \\d")
-                .matches(AllMachinesLostIT::isAllArchived));
+    eventually(() ->
+        assertThat(run("status db1:7400 @cluster/admin --raw --database " + database))
+            .containsPattern("archive.base.index: \\d")
+            .matches(AllMachinesLostIT::isAllArchived));
   }
 
   private static boolean isAllArchived(String status) {

@@ -91,21 +91,19 @@ final class ArchiveInBucketIT {
   private void awaitStored() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Map<String, String> status = status();
-              return "0".equals(status.get("archive.lagMillis"))
-                  && "".equals(status.get("archive.failure"));
-            });
+        .until(() -> {
+          Map<String, String> status = status();
+          return "0".equals(status.get("archive.lagMillis"))
+              && "".equals(status.get("archive.failure"));
+        });
   }
 
   private void awaitFailure() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                status().getOrDefault("archive.failure", "").contains("there is no bucket shop")
-                    && !"0".equals(status().get("archive.lagMillis")));
+        .until(() ->
+            status().getOrDefault("archive.failure", "").contains("there is no bucket shop")
+                && !"0".equals(status().get("archive.lagMillis")));
   }
 
   private void insertRows() throws SQLException {

@@ -41,12 +41,11 @@ final class SeaweedIT {
     try (Credentials right = new Credentials(S3Server.KEY, S3Server.SECRET);
         S3Client s3 = S3Clients.open(location(server.endpoint(), ""), false)) {
       s3.createBucket(request -> request.bucket("shop"));
-      s3.putBucketVersioning(
-          request ->
-              request
-                  .bucket("shop")
-                  .versioningConfiguration(
-                      versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+      s3.putBucketVersioning(request ->
+          request
+              .bucket("shop")
+              .versioningConfiguration(
+                  versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
     }
   }
 

@@ -360,13 +360,12 @@ final class SqlCommandIT {
         Shell shell = shell(new PrintWriter(writer))) {
       writer.shell = shell;
 
-      assertThatThrownBy(
-              () ->
-                  shell.run(
-                      new ScriptReader.Item(
-                          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <"
-                              + " 5000) SELECT i FROM n",
-                          1)))
+      assertThatThrownBy(() ->
+              shell.run(
+                  new ScriptReader.Item(
+                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <"
+                          + " 5000) SELECT i FROM n",
+                      1)))
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
     }
@@ -394,14 +393,13 @@ final class SqlCommandIT {
     Path file = Files.writeString(directory.resolve("many.csv"), "n\n" + "1\n".repeat(100_000));
     try (Shell shell = shell(new PrintWriter(new StringWriter()))) {
       CompletableFuture<Void> running =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  shell.run(new ScriptReader.Item("\\import " + file + " many", 1));
-                } catch (SQLException | CommandException e) {
-                  throw new CompletionException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              shell.run(new ScriptReader.Item("\\import " + file + " many", 1));
+            } catch (SQLException | CommandException e) {
+              throw new CompletionException(e);
+            }
+          });
       while (!running.isDone()) {
         shell.cancel();
       }

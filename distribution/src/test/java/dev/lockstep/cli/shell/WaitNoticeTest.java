@@ -23,10 +23,8 @@ final class WaitNoticeTest {
       assertThat(notice).isNotNull();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  text.toString(StandardCharsets.UTF_8)
-                      .contains("no node accepts the connection yet"));
+          .until(() ->
+              text.toString(StandardCharsets.UTF_8).contains("no node accepts the connection yet"));
     }
   }
 

@@ -100,18 +100,17 @@ public final class RowImport implements Import {
     try (PreparedStatement insert =
         connection.prepareStatement(
             ImportSql.insertInto(prefix + ImportSql.quoted(stored), rows.columns()))) {
-      rows.read(
-          (place, values, chars) -> {
-            try {
-              add(insert, parameters.of(values, place));
-            } catch (SQLException e) {
-              throw batch.failed(place, e);
-            }
-            batch.added(insert, place, sizeOf(values));
-            if (batch.isSent()) {
-              progress.at(file.getFileName() + " to " + table, chars, size);
-            }
-          });
+      rows.read((place, values, chars) -> {
+        try {
+          add(insert, parameters.of(values, place));
+        } catch (SQLException e) {
+          throw batch.failed(place, e);
+        }
+        batch.added(insert, place, sizeOf(values));
+        if (batch.isSent()) {
+          progress.at(file.getFileName() + " to " + table, chars, size);
+        }
+      });
       batch.send();
     }
     return Counts.withVerb(batch.done(), "row")

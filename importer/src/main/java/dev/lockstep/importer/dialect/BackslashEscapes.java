@@ -31,15 +31,14 @@ public final class BackslashEscapes {
     }
     return ONE_CHARACTER
         .matcher(escaped)
-        .replaceAll(
-            escape ->
-                Matcher.quoteReplacement(
-                    switch (escape.group(1)) {
-                      case "0" -> "\0";
-                      case "Z" -> "\u001A";
-                      case "%", "_" -> escape.group();
-                      default -> controlCharacter(escape.group(1));
-                    }));
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(
+                switch (escape.group(1)) {
+                  case "0" -> "\0";
+                  case "Z" -> "\u001A";
+                  case "%", "_" -> escape.group();
+                  default -> controlCharacter(escape.group(1));
+                }));
   }
 
   /** Decodes the escape sequences in a COPY field or in a string such as {@code E'a\tb'}. */

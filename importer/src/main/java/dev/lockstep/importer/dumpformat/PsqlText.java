@@ -34,11 +34,10 @@ final class PsqlText {
   private static String gap(String gap) {
     return COMMENT
         .matcher(gap.replaceAll("\r(?!\n)", " "))
-        .replaceAll(
-            comment ->
-                Matcher.quoteReplacement(
-                    comment.group().substring(0, 2)
-                        + comment.group().substring(2).replace("/*", "/ *")));
+        .replaceAll(comment ->
+            Matcher.quoteReplacement(
+                comment.group().substring(0, 2)
+                    + comment.group().substring(2).replace("/*", "/ *")));
   }
 
   private static String token(SqlToken token, String sql) throws IOException {

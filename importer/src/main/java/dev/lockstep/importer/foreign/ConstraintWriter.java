@@ -170,9 +170,8 @@ final class ConstraintWriter {
     return parent.isExisting
         || wanted.isEmpty()
         || parent.constraints.stream()
-            .filter(
-                key ->
-                    Set.of(Kind.PRIMARY_KEY, Kind.UNIQUE, Kind.UNIQUE_INDEX).contains(key.kind()))
+            .filter(key ->
+                Set.of(Kind.PRIMARY_KEY, Kind.UNIQUE, Kind.UNIQUE_INDEX).contains(key.kind()))
             .anyMatch(key -> Set.copyOf(key.columnNames()).equals(wanted));
   }
 

@@ -55,12 +55,10 @@ final class LateViews {
     Map<String, Integer> uses = new TreeMap<>(SqlNames.ORDER);
     schema.views.keySet().forEach(name -> uses.merge(name.name(), 1, Integer::sum));
     Map<DumpView, String> names = new LinkedHashMap<>();
-    schema.views.forEach(
-        (name, view) -> {
-          boolean collides = uses.get(name.name()) > 1 || schema.isTaken(name.name());
-          names.put(
-              view, schema.freeName(collides ? name.toString().replace('.', '_') : name.name()));
-        });
+    schema.views.forEach((name, view) -> {
+      boolean collides = uses.get(name.name()) > 1 || schema.isTaken(name.name());
+      names.put(view, schema.freeName(collides ? name.toString().replace('.', '_') : name.name()));
+    });
     return names;
   }
 

@@ -57,12 +57,11 @@ final class TableWriter {
 
   String createTable() {
     List<String> elements = new ArrayList<>();
-    clauses.forEach(
-        (column, rest) -> {
-          String type = isIdentity(column) ? "INTEGER PRIMARY KEY AUTOINCREMENT" : typeOf(column);
-          elements.add(
-              (ImportSql.quoted(column.name) + " " + type + " " + String.join(" ", rest)).strip());
-        });
+    clauses.forEach((column, rest) -> {
+      String type = isIdentity(column) ? "INTEGER PRIMARY KEY AUTOINCREMENT" : typeOf(column);
+      elements.add(
+          (ImportSql.quoted(column.name) + " " + type + " " + String.join(" ", rest)).strip());
+    });
     elements.addAll(constraints);
     return "CREATE TABLE " + table.quotedName() + " (\n  " + String.join(",\n  ", elements) + ")";
   }

@@ -168,9 +168,8 @@ final class DumpRows {
           all.stream()
               .filter(each -> SqlNames.same(each.name(), column))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new ImportException("table " + name + " has no column " + column).at(place)));
+              .orElseThrow(() ->
+                  new ImportException("table " + name + " has no column " + column).at(place)));
     }
     String prefix = names.of(root) + ".";
     return new Destination(

@@ -127,12 +127,11 @@ final class MeaningGuard {
     checkTables(words);
     checkCommonTables(view.first(), words);
     SubstitutedColumns columns = new SubstitutedColumns();
-    substituted.forEach(
-        (source, ofSource) -> {
-          if (isIn(words, source)) {
-            columns.addAll(ofSource);
-          }
-        });
+    substituted.forEach((source, ofSource) -> {
+      if (isIn(words, source)) {
+        columns.addAll(ofSource);
+      }
+    });
     if (columns.isEmpty()) {
       return;
     }

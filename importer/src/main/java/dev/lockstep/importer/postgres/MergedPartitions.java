@@ -57,16 +57,15 @@ final class MergedPartitions {
     for (DumpedTable leaf : leaves) {
       Map<String, DumpTokens> rules = rulesOf(leaf);
       rules.keySet().removeAll(rulesOf(root).keySet());
-      rules.forEach(
-          (rule, constraint) -> {
-            if (root.isPartitioned
-                && DumpedColumn.rule(constraint).isAt("CHECK", "FOREIGN")
-                && leaves.stream().allMatch(other -> rulesOf(other).containsKey(rule))) {
-              root.actions.add(DumpTokens.words("ADD").followedBy(constraint));
-            } else {
-              report.leftOut(rule + " of partitions of " + root.name);
-            }
-          });
+      rules.forEach((rule, constraint) -> {
+        if (root.isPartitioned
+            && DumpedColumn.rule(constraint).isAt("CHECK", "FOREIGN")
+            && leaves.stream().allMatch(other -> rulesOf(other).containsKey(rule))) {
+          root.actions.add(DumpTokens.words("ADD").followedBy(constraint));
+        } else {
+          report.leftOut(rule + " of partitions of " + root.name);
+        }
+      });
       leaf.indexes.forEach(index -> mergeIndex(root, index, report));
     }
   }

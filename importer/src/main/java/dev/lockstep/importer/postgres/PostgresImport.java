@@ -172,11 +172,10 @@ public final class PostgresImport {
               ? List.of(names.of(name) + "." + column)
               : outline.tables.values().stream()
                   .filter(table -> SqlNames.same(table.name.toString(), name.toString()))
-                  .flatMap(
-                      table ->
-                          table.columns.keySet().stream()
-                              .filter(each -> SqlNames.same(each, column))
-                              .map(each -> names.of(table.root().name) + "." + each))
+                  .flatMap(table ->
+                      table.columns.keySet().stream()
+                          .filter(each -> SqlNames.same(each, column))
+                          .map(each -> names.of(table.root().name) + "." + each))
                   .toList();
       if (found.isEmpty()) {
         throw new ImportException("--large-objects: there is no column " + given);
@@ -254,9 +253,8 @@ public final class PostgresImport {
 
   private String summary(ImportPlan plan, long rows) {
     StringBuilder summary = new StringBuilder(Counts.imported(tablesOf(plan).size(), rows));
-    plan.counts.forEach(
-        (noun, count) ->
-            summary.append(count == 0 ? "" : "\n" + Counts.withVerb(count, noun) + " created"));
+    plan.counts.forEach((noun, count) ->
+        summary.append(count == 0 ? "" : "\n" + Counts.withVerb(count, noun) + " created"));
     return summary.toString();
   }
 }

@@ -53,9 +53,8 @@ final class TableRehearsal {
               table.actions.stream()
                   .filter(action -> action.peek(2).folded().equals(column.name())))
           .filter(part -> part.contains("ALWAYS", "AS", "IDENTITY"))
-          .forEach(
-              part ->
-                  report.changed("GENERATED ALWAYS also accepts your own values", label(column)));
+          .forEach(part ->
+              report.changed("GENERATED ALWAYS also accepts your own values", label(column)));
     }
     if (table.serialSequence != null) {
       renameSequence();

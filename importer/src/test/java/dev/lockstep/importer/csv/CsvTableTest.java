@@ -181,17 +181,16 @@ final class CsvTableTest {
     CsvTable table = CsvTable.examine(file, StandardCharsets.UTF_8, csv, "people", columns);
     List<String> names = columns.stream().map(TableColumn::name).toList();
     List<String> rows = new ArrayList<>();
-    table.read(
-        (place, values, chars) -> {
-          List<String> row = new ArrayList<>();
-          for (String name : names) {
-            int index = table.columns().indexOf(name);
-            if (index >= 0) {
-              row.add(String.valueOf(values.get(index)));
-            }
-          }
-          rows.add(String.join(",", row));
-        });
+    table.read((place, values, chars) -> {
+      List<String> row = new ArrayList<>();
+      for (String name : names) {
+        int index = table.columns().indexOf(name);
+        if (index >= 0) {
+          row.add(String.valueOf(values.get(index)));
+        }
+      }
+      rows.add(String.join(",", row));
+    });
     return rows;
   }
 }

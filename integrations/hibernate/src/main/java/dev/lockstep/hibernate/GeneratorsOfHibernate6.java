@@ -27,16 +27,15 @@ final class GeneratorsOfHibernate6 {
   static void replace(SimpleValue id, Dialect dialect) {
     if (id.getCustomIdGeneratorCreator() == null
         && IN_TABLES.contains(id.getIdentifierGeneratorStrategy())) {
-      id.setCustomIdGeneratorCreator(
-          context ->
-              SequenceTableGenerator.inPlaceOf(
-                  createLegacyIdentifierGenerator(
-                      id,
-                      context.getIdentifierGeneratorFactory(),
-                      dialect,
-                      null,
-                      null,
-                      context.getRootClass())));
+      id.setCustomIdGeneratorCreator(context ->
+          SequenceTableGenerator.inPlaceOf(
+              createLegacyIdentifierGenerator(
+                  id,
+                  context.getIdentifierGeneratorFactory(),
+                  dialect,
+                  null,
+                  null,
+                  context.getRootClass())));
     }
   }
 }

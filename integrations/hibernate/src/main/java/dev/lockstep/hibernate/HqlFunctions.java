@@ -145,14 +145,13 @@ final class HqlFunctions {
   private void aggregates() {
     // Hibernate's emulation of every() and any() would count NULL as false.
     Map.of("every", "min", "any", "max")
-        .forEach(
-            (name, sql) ->
-                functions
-                    .namedAggregateDescriptorBuilder(name, sql)
-                    .setInvariantType(types.getBasicTypeForJavaType(Boolean.class))
-                    .setExactArgumentCount(1)
-                    .setParameterTypes(FunctionParameterType.BOOLEAN)
-                    .register());
+        .forEach((name, sql) ->
+            functions
+                .namedAggregateDescriptorBuilder(name, sql)
+                .setInvariantType(types.getBasicTypeForJavaType(Boolean.class))
+                .setExactArgumentCount(1)
+                .setParameterTypes(FunctionParameterType.BOOLEAN)
+                .register());
     common.windowFunctions();
     common.listagg_stringAgg("text");
     common.inverseDistributionOrderedSetAggregates();

@@ -46,15 +46,12 @@ final class SchemaTool extends HibernateSchemaManagementTool {
       List<String> widenings =
           !metadata.getDatabase().getDialect().hasAlterTable()
               ? List.of()
-              : inspect(
-                  connection -> {
-                    SerialSequences.omitTables(metadata, connection);
-                    UuidColumns.omitMixedForeignKeys(metadata, connection);
-                    return WidenedColumns.statements(
-                        migratedTables(metadata, options, filter),
-                        metadata,
-                        connection.getMetaData());
-                  });
+              : inspect(connection -> {
+                SerialSequences.omitTables(metadata, connection);
+                UuidColumns.omitMixedForeignKeys(metadata, connection);
+                return WidenedColumns.statements(
+                    migratedTables(metadata, options, filter), metadata, connection.getMetaData());
+              });
       AddedColumns columns =
           inspect(connection -> AddedColumns.find(metadata, connection.getMetaData()));
       try (columns) {
@@ -72,11 +69,10 @@ final class SchemaTool extends HibernateSchemaManagementTool {
     SchemaValidator validator = super.getSchemaValidator(options);
     return (metadata, execution, filter) -> {
       if (metadata.getDatabase().getDialect().hasAlterTable()) {
-        inspect(
-            connection -> {
-              SerialSequences.omitTables(metadata, connection);
-              return null;
-            });
+        inspect(connection -> {
+          SerialSequences.omitTables(metadata, connection);
+          return null;
+        });
       }
       validator.doValidation(metadata, execution, filter);
     };

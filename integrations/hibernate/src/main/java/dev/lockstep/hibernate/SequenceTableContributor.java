@@ -32,11 +32,10 @@ public final class SequenceTableContributor implements AdditionalMappingContribu
       own.checkConnection();
       // Defer the work to Hibernate's second mapping pass, so that it also covers entities added by
       // other mapping contributors.
-      mappings.addSecondPass(
-          entities -> {
-            entities.values().forEach(entity -> serve(entity, dialect));
-            mappings.getCollectionBindings().forEach(collection -> serve(collection, dialect));
-          });
+      mappings.addSecondPass(entities -> {
+        entities.values().forEach(entity -> serve(entity, dialect));
+        mappings.getCollectionBindings().forEach(collection -> serve(collection, dialect));
+      });
     }
   }
 

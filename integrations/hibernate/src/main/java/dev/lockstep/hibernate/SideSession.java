@@ -57,12 +57,11 @@ final class SideSession implements IsolationDelegate {
     if (SIDE_CONNECTION == null) {
       return generator.apply(session);
     }
-    return session.doReturningWork(
-        own ->
-            generator.apply(
-                own.isWrapperFor(SIDE_CONNECTION)
-                    ? new SideSession(session, own.unwrap(SIDE_CONNECTION)).view()
-                    : session));
+    return session.doReturningWork(own ->
+        generator.apply(
+            own.isWrapperFor(SIDE_CONNECTION)
+                ? new SideSession(session, own.unwrap(SIDE_CONNECTION)).view()
+                : session));
   }
 
   private SharedSessionContractImplementor view() {

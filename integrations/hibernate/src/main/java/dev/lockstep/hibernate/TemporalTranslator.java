@@ -171,13 +171,12 @@ abstract class TemporalTranslator<T extends JdbcOperation> extends AbstractSqlAs
     } else {
       insert
           .getSourceSelectStatement()
-          .visitQuerySpecs(
-              query ->
-                  noteInserted(
-                      query.getSelectClause().getSqlSelections().stream()
-                          .map(SqlSelection::getExpression)
-                          .toList(),
-                      insert));
+          .visitQuerySpecs(query ->
+              noteInserted(
+                  query.getSelectClause().getSqlSelections().stream()
+                      .map(SqlSelection::getExpression)
+                      .toList(),
+                  insert));
     }
     super.visitInsertStatementOnly(insert);
   }

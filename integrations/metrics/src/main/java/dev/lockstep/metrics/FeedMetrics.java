@@ -42,13 +42,12 @@ final class FeedMetrics {
    * dropped feeds are removed.
    */
   synchronized void refresh(StatusValues status) {
-    gauges.forEach(
-        (prefix, gauge) -> {
-          List<MultiGauge.Row<?>> rows = new ArrayList<>();
-          for (String feed : status.suffixesOf(prefix)) {
-            rows.add(MultiGauge.Row.of(Tags.of("feed", feed), () -> status.number(prefix + feed)));
-          }
-          gauge.register(rows);
-        });
+    gauges.forEach((prefix, gauge) -> {
+      List<MultiGauge.Row<?>> rows = new ArrayList<>();
+      for (String feed : status.suffixesOf(prefix)) {
+        rows.add(MultiGauge.Row.of(Tags.of("feed", feed), () -> status.number(prefix + feed)));
+      }
+      gauge.register(rows);
+    });
   }
 }

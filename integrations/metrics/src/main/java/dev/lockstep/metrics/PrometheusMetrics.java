@@ -130,13 +130,12 @@ public final class PrometheusMetrics implements MetricsCollector {
     first.refresh(firstStatus);
     Map<String, Supplier<Map<String, String>>> hosted = otherStatuses.get();
     hosted.forEach((database, status) -> metersOf(database).refresh(status));
-    others.forEach(
-        (database, meters) -> {
-          if (!hosted.containsKey(database)) {
-            meters.unregister();
-            others.remove(database);
-          }
-        });
+    others.forEach((database, meters) -> {
+      if (!hosted.containsKey(database)) {
+        meters.unregister();
+        others.remove(database);
+      }
+    });
   }
 
   @Override

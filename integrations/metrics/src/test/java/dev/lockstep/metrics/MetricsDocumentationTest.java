@@ -51,19 +51,18 @@ final class MetricsDocumentationTest {
     // Counted by SQLSTATE, so there only after the first.
     metrics.failed("40001");
     metrics.ofProblems(() -> Optional.of(List.of(NODE_DOWN)));
-    metrics.of(
-        () ->
-            Map.of(
-                "feed.bytes.f",
-                "1",
-                "feed.oldestSeconds.f",
-                "1",
-                "transactions.waits.row",
-                "1",
-                "transactions.long.costly",
-                "1",
-                "transactions.guesses.admission",
-                "1"));
+    metrics.of(() ->
+        Map.of(
+            "feed.bytes.f",
+            "1",
+            "feed.oldestSeconds.f",
+            "1",
+            "transactions.waits.row",
+            "1",
+            "transactions.long.costly",
+            "1",
+            "transactions.guesses.admission",
+            "1"));
     String text = metrics.text();
     shown =
         TYPE.matcher(text)

@@ -22,10 +22,9 @@ public final class ServiceProviders {
       return ServiceLoader.load(service)
           .findFirst()
           .or(() -> ServiceLoader.load(service, service.getClassLoader()).findFirst())
-          .orElseThrow(
-              () ->
-                  DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
-                      feature + " needs the dependency dev.lockstep:" + artifact));
+          .orElseThrow(() ->
+              DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
+                  feature + " needs the dependency dev.lockstep:" + artifact));
     } catch (ServiceConfigurationError e) {
       throw DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
           artifact + " and the driver on the class path have different versions: " + e.getMessage(),

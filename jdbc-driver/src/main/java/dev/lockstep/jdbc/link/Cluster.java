@@ -327,10 +327,9 @@ public final class Cluster {
     lock.lock();
     try {
       return leaderAddress()
-          .filter(
-              address ->
-                  !(address.equals(suspect) && suspectUntil - System.nanoTime() > 0)
-                      && !isBackingOff(address));
+          .filter(address ->
+              !(address.equals(suspect) && suspectUntil - System.nanoTime() > 0)
+                  && !isBackingOff(address));
     } finally {
       lock.unlock();
     }

@@ -135,12 +135,11 @@ final class FrameSocket implements Closeable {
       var unused =
           stuck
               .completeOnTimeout(true, PART_SECONDS_MAX, TimeUnit.SECONDS)
-              .thenAccept(
-                  isStuck -> {
-                    if (isStuck) {
-                      close();
-                    }
-                  });
+              .thenAccept(isStuck -> {
+                if (isStuck) {
+                  close();
+                }
+              });
       try {
         out.write(frame, sent, Math.min(PART_BYTES, length - sent));
       } catch (IOException e) {

@@ -120,10 +120,9 @@ final class HistoryChoice {
   Optional<String> conflict(NodeAddress own) {
     Optional<NodeAddress> rival = rivals().stream().findFirst();
     rival.ifPresent(address -> memory.use(null));
-    return rival.map(
-        address ->
-            "two different databases serve behind this URL: %s has history %s, and %s has history %s; stop the wrong nodes, or correct the URL"
-                .formatted(own, chosen.name(), address, strangers.get(address).history().name()));
+    return rival.map(address ->
+        "two different databases serve behind this URL: %s has history %s, and %s has history %s; stop the wrong nodes, or correct the URL"
+            .formatted(own, chosen.name(), address, strangers.get(address).history().name()));
   }
 
   /** Makes the choice final. Returns false if it has changed since this history was chosen. */

@@ -68,10 +68,9 @@ final class PostgresKeys {
     for (List<ForeignKey> columns : keys.values()) {
       named.addAll(named(columns));
     }
-    named.removeIf(
-        column ->
-            (child != null && !column.table().equals(child))
-                || (parent != null && !column.parent().equals(parent)));
+    named.removeIf(column ->
+        (child != null && !column.table().equals(child))
+            || (parent != null && !column.parent().equals(parent)));
     return named;
   }
 
@@ -88,19 +87,18 @@ final class PostgresKeys {
     List<Key> ofParent = keysOf(first.parent());
     String parent = ofParent.isEmpty() ? first.parent() : ofParent.get(0).table();
     return columns.stream()
-        .map(
-            column ->
-                new ForeignKey(
-                    own.name(),
-                    own.table(),
-                    spelled(column.column(), own.columns()),
-                    parent,
-                    spelled(column.parentColumn(), target == null ? List.of() : target.columns()),
-                    target == null ? null : target.name(),
-                    column.position(),
-                    column.onUpdate(),
-                    column.onDelete(),
-                    column.deferrability()))
+        .map(column ->
+            new ForeignKey(
+                own.name(),
+                own.table(),
+                spelled(column.column(), own.columns()),
+                parent,
+                spelled(column.parentColumn(), target == null ? List.of() : target.columns()),
+                target == null ? null : target.name(),
+                column.position(),
+                column.onUpdate(),
+                column.onDelete(),
+                column.deferrability()))
         .toList();
   }
 

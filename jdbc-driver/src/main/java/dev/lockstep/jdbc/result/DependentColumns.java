@@ -54,9 +54,8 @@ public final class DependentColumns {
     for (Column column : columns) {
       if (column.declaredType().indexOf('?') >= 0) {
         return columns.stream()
-            .map(
-                each ->
-                    new Column(each.label(), each.table(), resolved(each.declaredType(), bound)))
+            .map(each ->
+                new Column(each.label(), each.table(), resolved(each.declaredType(), bound)))
             .toList();
       }
     }

@@ -72,11 +72,10 @@ public final class PostgresText {
     }
     Object[] instants =
         ArrayLiteral.parse(stored).stream()
-            .map(
-                each ->
-                    each == null
-                        ? null
-                        : hasRanges ? ofRange(each, zone) : ofText(each, Kind.TIMESTAMPTZ, zone))
+            .map(each ->
+                each == null
+                    ? null
+                    : hasRanges ? ofRange(each, zone) : ofText(each, Kind.TIMESTAMPTZ, zone))
             .toArray();
     return ArrayLiteral.format(instants, moments);
   }

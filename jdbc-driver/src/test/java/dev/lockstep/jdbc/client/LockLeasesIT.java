@@ -60,10 +60,9 @@ final class LockLeasesIT {
     int before = cluster.received(RenewSession.class).size();
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.received(RenewSession.class))
-                    .hasSizeGreaterThanOrEqualTo(before + count));
+        .untilAsserted(() ->
+            assertThat(cluster.received(RenewSession.class))
+                .hasSizeGreaterThanOrEqualTo(before + count));
   }
 
   private static boolean threadLives() {
@@ -93,14 +92,13 @@ final class LockLeasesIT {
       lock(connection);
       cluster.next(Execute.class, Reaction.hang());
       Thread busy =
-          new Thread(
-              () -> {
-                try {
-                  statement.execute("INSERT 2");
-                } catch (SQLException e) {
-                  // It is cancelled.
-                }
-              });
+          new Thread(() -> {
+            try {
+              statement.execute("INSERT 2");
+            } catch (SQLException e) {
+              // It is cancelled.
+            }
+          });
       busy.start();
       awaitRenewals(2);
       statement.cancel();

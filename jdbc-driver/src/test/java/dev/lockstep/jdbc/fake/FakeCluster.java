@@ -579,12 +579,11 @@ public final class FakeCluster implements AutoCloseable {
 
   private static List<DescribedColumn> describedColumns() {
     return columns().stream()
-        .map(
-            column ->
-                new DescribedColumn(
-                    column,
-                    new ValueInfo(column.declaredType(), WireNullability.POSSIBLE),
-                    column.label().equals("id")))
+        .map(column ->
+            new DescribedColumn(
+                column,
+                new ValueInfo(column.declaredType(), WireNullability.POSSIBLE),
+                column.label().equals("id")))
         .toList();
   }
 

@@ -61,11 +61,10 @@ record SqlTokens(List<MatchResult> tokens) {
    */
   List<String> operands() {
     return IntStream.range(0, size())
-        .filter(
-            i ->
-                !tokens.get(i).group().startsWith("'")
-                    && !is(i + 1, "(", ".")
-                    && !is(i - 1, "AS", "COLLATE"))
+        .filter(i ->
+            !tokens.get(i).group().startsWith("'")
+                && !is(i + 1, "(", ".")
+                && !is(i - 1, "AS", "COLLATE"))
         .filter(i -> !isKeyword(i))
         .mapToObj(this::name)
         .toList();

@@ -117,12 +117,11 @@ final class StoredSchema {
   /** Returns the tables that store sequences. */
   List<String> sequences() {
     return definitions("table").stream()
-        .filter(
-            table ->
-                SqlTokens.of(table.sql()).items(0).stream()
-                    .map(item -> item.name(0))
-                    .toList()
-                    .equals(List.of("next_val", "increment_by")))
+        .filter(table ->
+            SqlTokens.of(table.sql()).items(0).stream()
+                .map(item -> item.name(0))
+                .toList()
+                .equals(List.of("next_val", "increment_by")))
         .map(Definition::name)
         .toList();
   }

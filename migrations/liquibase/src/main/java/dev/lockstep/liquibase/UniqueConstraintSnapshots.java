@@ -35,10 +35,9 @@ public final class UniqueConstraintSnapshots extends UniqueConstraintSnapshotGen
     return Stream.concat(
             schema.constraints(table.getName(), TableConstraint.Kind.UNIQUE).stream(),
             schema.uniqueIndexes(table.getName()).stream())
-        .filter(
-            key ->
-                key.name().equalsIgnoreCase(wanted.getName())
-                    || String.join(",", key.columns()).equalsIgnoreCase(columns))
+        .filter(key ->
+            key.name().equalsIgnoreCase(wanted.getName())
+                || String.join(",", key.columns()).equalsIgnoreCase(columns))
         .findFirst()
         .map(key -> describe(key, table))
         .orElse(null);

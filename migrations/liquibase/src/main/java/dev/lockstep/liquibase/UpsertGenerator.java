@@ -52,12 +52,11 @@ public final class UpsertGenerator extends LockstepGenerator<InsertOrUpdateState
 
   private static String condition(Map<String, String> key, Database database) {
     List<String> terms = new ArrayList<>();
-    key.forEach(
-        (column, value) ->
-            terms.add(
-                database.escapeObjectName(column, Column.class)
-                    + (value.equals("NULL") ? " IS " : " = ")
-                    + value));
+    key.forEach((column, value) ->
+        terms.add(
+            database.escapeObjectName(column, Column.class)
+                + (value.equals("NULL") ? " IS " : " = ")
+                + value));
     return String.join(" AND ", terms);
   }
 

@@ -333,10 +333,9 @@ final class BatchApplier {
       }
     }
     if (commands.stream()
-        .anyMatch(
-            command ->
-                command.command() instanceof SetMembers
-                    || command.command() instanceof RecordHistory)) {
+        .anyMatch(command ->
+            command.command() instanceof SetMembers
+                || command.command() instanceof RecordHistory)) {
       members = connection.cluster().readMembers();
     }
     if (commands.size() == 1 && commands.get(0).containsDefinition()) {

@@ -201,9 +201,8 @@ public final class Confirmations {
   /** Whether a majority is present, and one of them is still on its way to the entry. */
   private boolean mayGetResults(ResultReport own) {
     return present(report -> true).size() >= electorate.majority()
-        && !present(
-                report ->
-                    isAble(report) && report.passed() < own.next() && report.next() < own.next())
+        && !present(report ->
+                isAble(report) && report.passed() < own.next() && report.next() < own.next())
             .isEmpty();
   }
 

@@ -36,13 +36,12 @@ public final class FeedProgress {
    * @param endPositions the last position of each feed, keyed by the feed's lower-case name
    */
   void advanced(long index, Map<String, Long> endPositions) {
-    endPositions.forEach(
-        (feed, position) -> {
-          End known = ends.get(feed);
-          if (known == null || known.position() != position) {
-            ends.put(feed, new End(position, index));
-          }
-        });
+    endPositions.forEach((feed, position) -> {
+      End known = ends.get(feed);
+      if (known == null || known.position() != position) {
+        ends.put(feed, new End(position, index));
+      }
+    });
   }
 
   /**

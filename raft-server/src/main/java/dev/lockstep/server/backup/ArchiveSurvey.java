@@ -58,9 +58,8 @@ public final class ArchiveSurvey {
             i + 1 < bases.size() ? bases.get(i + 1).manifest().state().index() : Long.MAX_VALUE;
         lines.add("  " + base.file().getFileName() + ": " + reach(directory, fetcher, state, next));
       }
-      heartbeat.ifPresent(
-          mark ->
-              lines.add("  heartbeat: complete up to " + mark.time() + ", index " + mark.index()));
+      heartbeat.ifPresent(mark ->
+          lines.add("  heartbeat: complete up to " + mark.time() + ", index " + mark.index()));
       ArchiveMark.read(directory, ArchiveMark.ABANDONED)
           .ifPresent(mark -> lines.add("  abandoned at " + mark.time() + ": the log was set back"));
     }

@@ -116,11 +116,10 @@ public final class ArchivedDatabases {
   /** Returns the archives of a database, including those of earlier databases with its name. */
   List<NodeArchive> nodesOf(String name) throws IOException {
     List<NodeArchive> chosen =
-        nodes(
-            node ->
-                name.isEmpty()
-                    ? databaseIdOf(node.directory()).isEmpty()
-                    : node.newest().database().equals(name));
+        nodes(node ->
+            name.isEmpty()
+                ? databaseIdOf(node.directory()).isEmpty()
+                : node.newest().database().equals(name));
     if (!chosen.isEmpty()) {
       return chosen;
     }

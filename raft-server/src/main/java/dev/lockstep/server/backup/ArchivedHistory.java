@@ -71,20 +71,17 @@ public final class ArchivedHistory {
     }
     return !sharesDirectoryWith(other)
         && nodes.stream()
-            .anyMatch(
-                mine ->
-                    other.nodes.stream()
-                        .anyMatch(
-                            theirs ->
-                                ArchiveDirectory.areOfOneLog(
-                                    mine.directory(), theirs.directory(), fetcher)));
+            .anyMatch(mine ->
+                other.nodes.stream()
+                    .anyMatch(theirs ->
+                        ArchiveDirectory.areOfOneLog(
+                            mine.directory(), theirs.directory(), fetcher)));
   }
 
   private boolean sharesDirectoryWith(ArchivedHistory other) {
     return nodes.stream()
-        .anyMatch(
-            mine ->
-                other.nodes.stream().anyMatch(node -> node.directory().equals(mine.directory())));
+        .anyMatch(mine ->
+            other.nodes.stream().anyMatch(node -> node.directory().equals(mine.directory())));
   }
 
   private String recordedId() {

@@ -205,12 +205,11 @@ public record BackupManifest(
 
   private static Map<String, String> settingsIn(Map<String, String> values) {
     Map<String, String> settings = new HashMap<>();
-    values.forEach(
-        (name, value) -> {
-          if (name.startsWith(SETTING_PREFIX)) {
-            settings.put(name.substring(SETTING_PREFIX.length()), value);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (name.startsWith(SETTING_PREFIX)) {
+        settings.put(name.substring(SETTING_PREFIX.length()), value);
+      }
+    });
     return settings;
   }
 

@@ -34,14 +34,13 @@ public interface CommittedLog {
       @Override
       public CompletableFuture<Long> readIndex() {
         CompletableFuture<Long> result = new CompletableFuture<>();
-        log.readIndex(
-            (index, failure) -> {
-              if (failure == null) {
-                result.complete(index);
-              } else {
-                result.completeExceptionally(new IOException(failure.message()));
-              }
-            });
+        log.readIndex((index, failure) -> {
+          if (failure == null) {
+            result.complete(index);
+          } else {
+            result.completeExceptionally(new IOException(failure.message()));
+          }
+        });
         return result;
       }
 

@@ -45,13 +45,12 @@ final class Forks {
       byEnd.computeIfAbsent(end, unused -> new ArrayList<>()).add(node);
     }
     List<Branch> branches = new ArrayList<>();
-    byEnd.forEach(
-        (end, members) ->
-            branches.add(
-                new Branch(
-                    members,
-                    branches.isEmpty() ? Optional.empty() : Optional.of(since(members, forks)),
-                    Optional.of(end).filter(forks::contains))));
+    byEnd.forEach((end, members) ->
+        branches.add(
+            new Branch(
+                members,
+                branches.isEmpty() ? Optional.empty() : Optional.of(since(members, forks)),
+                Optional.of(end).filter(forks::contains))));
     return branches;
   }
 

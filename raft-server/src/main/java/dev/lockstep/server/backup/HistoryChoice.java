@@ -39,9 +39,8 @@ public record HistoryChoice(List<String> named, String destination) {
               left,
               history ->
                   existing.stream()
-                      .noneMatch(
-                          other ->
-                              other.canReach(target) && other.replaces(history, target.time())));
+                      .noneMatch(other ->
+                          other.canReach(target) && other.replaces(history, target.time())));
       if (left.size() == 1 && left.get(0).wasAbandonedAt(target.time())) {
         throw new BackupException(
             "the database was set back, and has lost writes that this archive still has:"

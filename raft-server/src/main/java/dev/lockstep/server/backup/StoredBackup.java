@@ -98,10 +98,9 @@ public final class StoredBackup {
    */
   private List<String> complete(List<String> names) {
     return names.stream()
-        .filter(
-            file ->
-                file.substring(name.length()).matches(NUMBER)
-                    && names.contains(BackupManifest.nameFor(file)))
+        .filter(file ->
+            file.substring(name.length()).matches(NUMBER)
+                && names.contains(BackupManifest.nameFor(file)))
         .toList();
   }
 

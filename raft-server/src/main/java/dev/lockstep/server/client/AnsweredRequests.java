@@ -93,12 +93,11 @@ final class AnsweredRequests {
 
   /** Adds the number and total time of successful requests to a node's status. */
   void describe(Map<String, String> values) {
-    totals.forEach(
-        (kind, total) -> {
-          String prefix = "requests." + kind.name().toLowerCase(Locale.ROOT);
-          values.put(prefix + ".count", total.count().toString());
-          values.put(prefix + ".micros", total.micros().toString());
-        });
+    totals.forEach((kind, total) -> {
+      String prefix = "requests." + kind.name().toLowerCase(Locale.ROOT);
+      values.put(prefix + ".count", total.count().toString());
+      values.put(prefix + ".micros", total.micros().toString());
+    });
   }
 
   /** The error in an answer, or null. */

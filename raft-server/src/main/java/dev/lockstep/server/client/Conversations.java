@@ -120,12 +120,8 @@ final class Conversations implements OpenConnections {
   @Override
   public Map<Long, Long> connectionsByTransaction() {
     Map<Long, Long> connections = new HashMap<>();
-    conversations.forEach(
-        (number, conversation) ->
-            conversation
-                .calls()
-                .latestTransactionId()
-                .ifPresent(id -> connections.put(id, number)));
+    conversations.forEach((number, conversation) ->
+        conversation.calls().latestTransactionId().ifPresent(id -> connections.put(id, number)));
     return connections;
   }
 

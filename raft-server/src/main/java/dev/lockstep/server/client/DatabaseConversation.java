@@ -189,12 +189,11 @@ final class DatabaseConversation implements Conversation {
   }
 
   private void onWorker(Request request, Runnable task) {
-    connection.handOff(
-        () -> {
-          if (!shared.workers().execute(task)) {
-            request.answer(Failures.busy("too many requests wait for a thread of this node"));
-          }
-        });
+    connection.handOff(() -> {
+      if (!shared.workers().execute(task)) {
+        request.answer(Failures.busy("too many requests wait for a thread of this node"));
+      }
+    });
   }
 
   private void callOnNewDatabase(Request request) {

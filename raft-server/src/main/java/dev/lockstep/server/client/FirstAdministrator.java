@@ -56,14 +56,13 @@ final class FirstAdministrator {
     String verb = database.replica().users().rightsOf(NAME) != null ? "ALTER" : "CREATE";
     client
         .write(verb + " USER " + NAME + " SUPERUSER PASSWORD '" + verifier.toText() + "'")
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                LOG.info("created the user {} with all rights", NAME);
-              } else {
-                LOG.warn("could not create the user {}: {}", NAME, failure.getMessage());
-              }
-              schedulePoll(failure == null ? POLL_MILLIS : AFTER_FAILURE_MILLIS);
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure == null) {
+            LOG.info("created the user {} with all rights", NAME);
+          } else {
+            LOG.warn("could not create the user {}: {}", NAME, failure.getMessage());
+          }
+          schedulePoll(failure == null ? POLL_MILLIS : AFTER_FAILURE_MILLIS);
+        });
   }
 }

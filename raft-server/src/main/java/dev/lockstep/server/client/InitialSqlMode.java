@@ -52,15 +52,14 @@ final class InitialSqlMode {
     client
         .findsRow(ANY_TABLE)
         .thenCompose(this::switchIfEmpty)
-        .whenComplete(
-            (answer, failure) -> {
-              // Elsewhere than on the leader, a failure only means that there is no leader yet.
-              boolean failed = failure != null && database.leads();
-              if (failed) {
-                LOG.warn("could not switch to the standard SQL mode yet: {}", failure.getMessage());
-              }
-              schedulePoll(failed ? AFTER_FAILURE_MILLIS : POLL_MILLIS);
-            });
+        .whenComplete((answer, failure) -> {
+          // Elsewhere than on the leader, a failure only means that there is no leader yet.
+          boolean failed = failure != null && database.leads();
+          if (failed) {
+            LOG.warn("could not switch to the standard SQL mode yet: {}", failure.getMessage());
+          }
+          schedulePoll(failed ? AFTER_FAILURE_MILLIS : POLL_MILLIS);
+        });
   }
 
   /** Returns what follows the switch in the same entry, so that no client comes between. */

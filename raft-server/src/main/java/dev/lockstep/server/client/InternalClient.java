@@ -33,34 +33,31 @@ final class InternalClient implements ClientConnection {
   /** Runs a linearizable query, and tells whether it has found a row. */
   CompletableFuture<Boolean> findsRow(String sql) {
     return converse(conversation -> ask(conversation, request(SessionId.NONE, sql)))
-        .thenApply(
-            answer ->
-                ((ServerMessage.Executed) answer).results().get(0).rows().batch().rowCount() > 0);
+        .thenApply(answer ->
+            ((ServerMessage.Executed) answer).results().get(0).rows().batch().rowCount() > 0);
   }
 
   /** Runs a write in a session of its own. Fails unless this node is the leader. */
   CompletableFuture<?> write(String sql) {
     SessionId session = SessionId.random();
-    return converse(
-        conversation -> {
-          CompletableFuture<ServerMessage> written =
-              ask(conversation, new SessionRequest.OpenSession(session))
-                  .thenCompose(opened -> ask(conversation, request(session, sql)));
-          return written
-              .exceptionally(failure -> null)
-              .thenCompose(ended -> ask(conversation, new SessionRequest.CloseSession(session)))
-              .thenCompose(closed -> written);
-        });
+    return converse(conversation -> {
+      CompletableFuture<ServerMessage> written =
+          ask(conversation, new SessionRequest.OpenSession(session))
+              .thenCompose(opened -> ask(conversation, request(session, sql)));
+      return written
+          .exceptionally(failure -> null)
+          .thenCompose(ended -> ask(conversation, new SessionRequest.CloseSession(session)))
+          .thenCompose(closed -> written);
+    });
   }
 
   private CompletableFuture<ServerMessage> converse(
       Function<Conversation, CompletableFuture<ServerMessage>> requests) {
     return CompletableFuture.supplyAsync(() -> newConversation.apply(this), timer)
-        .thenCompose(
-            conversation ->
-                requests
-                    .apply(conversation)
-                    .whenComplete((answer, failure) -> conversation.disconnected()));
+        .thenCompose(conversation ->
+            requests
+                .apply(conversation)
+                .whenComplete((answer, failure) -> conversation.disconnected()));
   }
 
   private CompletableFuture<ServerMessage> ask(Conversation conversation, ClientMessage message) {
@@ -70,16 +67,15 @@ final class InternalClient implements ClientConnection {
           @Override
           public void settled() {
             ServerMessage answer = given();
-            timer.execute(
-                () -> {
-                  conversation.answered(this);
-                  if (answer instanceof ServerMessage.Failure failure) {
-                    result.completeExceptionally(
-                        new SQLException(failure.message(), failure.sqlState()));
-                  } else {
-                    result.complete(answer);
-                  }
-                });
+            timer.execute(() -> {
+              conversation.answered(this);
+              if (answer instanceof ServerMessage.Failure failure) {
+                result.completeExceptionally(
+                    new SQLException(failure.message(), failure.sqlState()));
+              } else {
+                result.complete(answer);
+              }
+            });
           }
         });
     return result;

@@ -171,11 +171,10 @@ final class Logins {
               .completeOnTimeout(null, LEADER_MILLIS_MAX, TimeUnit.MILLISECONDS);
       database
           .log()
-          .readIndex(
-              (index, failure) -> {
-                caughtUp = failure == null;
-                own.complete(null);
-              });
+          .readIndex((index, failure) -> {
+            caughtUp = failure == null;
+            own.complete(null);
+          });
       // A stalled first database must not delay the applications of another.
       boolean local =
           database.isFirst()

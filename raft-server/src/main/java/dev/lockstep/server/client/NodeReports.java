@@ -57,14 +57,13 @@ final class NodeReports {
     Map<String, String> parts = new LinkedHashMap<>();
     status
         .diagnosis()
-        .forEach(
-            (name, text) -> {
-              int count = Math.min(PARTS_MAX, text.length() / PART_CHARS + 1);
-              for (int i = 0; i < count; i++) {
-                int end = Math.min(text.length(), (i + 1) * PART_CHARS);
-                parts.put(name + "#" + (i + 1), text.substring(i * PART_CHARS, end));
-              }
-            });
+        .forEach((name, text) -> {
+          int count = Math.min(PARTS_MAX, text.length() / PART_CHARS + 1);
+          for (int i = 0; i < count; i++) {
+            int end = Math.min(text.length(), (i + 1) * PART_CHARS);
+            parts.put(name + "#" + (i + 1), text.substring(i * PART_CHARS, end));
+          }
+        });
     return parts;
   }
 }

@@ -79,11 +79,10 @@ public record ResultReport(
     voided.forEach(out::writeVarLong);
     for (Map<Long, Long> hashes : List.of(results, votes)) {
       out.writeVarInt(hashes.size());
-      hashes.forEach(
-          (index, hash) -> {
-            out.writeVarLong(index);
-            out.writeLong(hash);
-          });
+      hashes.forEach((index, hash) -> {
+        out.writeVarLong(index);
+        out.writeLong(hash);
+      });
     }
     return out.toByteArray();
   }

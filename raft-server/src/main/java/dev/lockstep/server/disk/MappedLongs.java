@@ -13,8 +13,8 @@ public final class MappedLongs implements AutoCloseable {
   private final Arena mapping = Arena.ofShared();
 
   /**
-   * The mapped file. {@link #close} replaces this buffer with a heap copy, so that later
-   * calls still work.
+   * The mapped file. {@link #close} replaces this buffer with a heap copy, so that later calls
+   * still work.
    */
   private ByteBuffer bytes;
 

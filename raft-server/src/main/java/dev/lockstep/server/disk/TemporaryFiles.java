@@ -83,12 +83,11 @@ public final class TemporaryFiles {
     Optional<File> named = OFFERED.isEmpty() ? Optional.empty() : named();
     Optional<Path> chosen =
         named
-            .or(
-                () ->
-                    OFFERED.stream()
-                        .map(Path::toFile)
-                        .filter(TemporaryFiles::isWritable)
-                        .max(Comparator.comparingLong(File::getUsableSpace)))
+            .or(() ->
+                OFFERED.stream()
+                    .map(Path::toFile)
+                    .filter(TemporaryFiles::isWritable)
+                    .max(Comparator.comparingLong(File::getUsableSpace)))
             .map(directory -> directory.toPath().toAbsolutePath());
     place = chosen.map(directory -> new Place(directory, isInMemory(directory))).orElse(null);
     set(chosen.map(Path::toString).orElse(former));

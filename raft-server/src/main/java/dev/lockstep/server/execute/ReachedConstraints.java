@@ -50,10 +50,9 @@ record ReachedConstraints(
         keys.addAll(ForeignKey.of(object, connection));
       }
     }
-    keys.removeIf(
-        key ->
-            !opened.contains(key.parent())
-                || (!written.contains(key.parent()) && !written.contains(key.child())));
+    keys.removeIf(key ->
+        !opened.contains(key.parent())
+            || (!written.contains(key.parent()) && !written.contains(key.child())));
     return new ReachedConstraints(written, definitions, keys);
   }
 

@@ -49,18 +49,17 @@ public final class RowEncoder {
    */
   public static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
     return ((CoreStatement) statement)
-        .pointer.safeRunLong(
-            (database, pointer) -> {
-              long bytes = 0;
-              for (int i = 0; i < columns; i++) {
-                int type = database.column_type(pointer, i);
-                if (type == Codes.SQLITE_TEXT || type == Codes.SQLITE_BLOB) {
-                  byte[] nullIfEmpty = database.column_blob(pointer, i);
-                  bytes += nullIfEmpty == null ? 0 : nullIfEmpty.length;
-                }
-              }
-              return bytes;
-            });
+        .pointer.safeRunLong((database, pointer) -> {
+          long bytes = 0;
+          for (int i = 0; i < columns; i++) {
+            int type = database.column_type(pointer, i);
+            if (type == Codes.SQLITE_TEXT || type == Codes.SQLITE_BLOB) {
+              byte[] nullIfEmpty = database.column_blob(pointer, i);
+              bytes += nullIfEmpty == null ? 0 : nullIfEmpty.length;
+            }
+          }
+          return bytes;
+        });
   }
 
   /**

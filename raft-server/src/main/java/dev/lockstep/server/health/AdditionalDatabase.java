@@ -38,11 +38,10 @@ record AdditionalDatabase(DatabaseSummary summary, Survey survey, DatabaseReport
   /** Whether the node has a copy, and the group does not list another one in its place. */
   boolean hasMemberOn(String node) {
     return copyOn(node)
-        .filter(
-            copy ->
-                leader()
-                    .map(leader -> copy.incarnation().equals(leader.group().members().get(node)))
-                    .orElse(!copy.is(Flag.JOINING)))
+        .filter(copy ->
+            leader()
+                .map(leader -> copy.incarnation().equals(leader.group().members().get(node)))
+                .orElse(!copy.is(Flag.JOINING)))
         .isPresent();
   }
 

@@ -38,14 +38,11 @@ public final class CatchUp {
     }
     leaderlessSinceMillis = since;
     return quorums.stream()
-        .filter(
-            quorum ->
-                nowMillis - since.getOrDefault(quorum.database(), nowMillis)
-                    < LEADERLESS_MILLIS_MAX)
-        .filter(
-            quorum ->
-                quorum.lacks(node)
-                    || (quorum.voters().contains(node) && !hasApplied.test(quorum.database())))
+        .filter(quorum ->
+            nowMillis - since.getOrDefault(quorum.database(), nowMillis) < LEADERLESS_MILLIS_MAX)
+        .filter(quorum ->
+            quorum.lacks(node)
+                || (quorum.voters().contains(node) && !hasApplied.test(quorum.database())))
         .map(Quorum::database)
         .toList();
   }

@@ -78,10 +78,9 @@ public record ClusterReport(
               .toList());
     }
     Map<String, DatabaseReport> further = new TreeMap<>();
-    asked.forEach(
-        (name, copies) ->
-            further.put(
-                name, new DatabaseReport(copies.stream().map(CompletableFuture::join).toList())));
+    asked.forEach((name, copies) ->
+        further.put(
+            name, new DatabaseReport(copies.stream().map(CompletableFuture::join).toList())));
     return new ClusterReport(first.main(), further, List.of());
   }
 
@@ -106,12 +105,11 @@ public record ClusterReport(
   List<AdditionalDatabase> catalog() {
     Survey survey = DatabaseSummary.surveyOf(statuses());
     return otherDatabases().stream()
-        .map(
-            summary ->
-                new AdditionalDatabase(
-                    summary,
-                    survey,
-                    further.getOrDefault(summary.name(), new DatabaseReport(List.of()))))
+        .map(summary ->
+            new AdditionalDatabase(
+                summary,
+                survey,
+                further.getOrDefault(summary.name(), new DatabaseReport(List.of()))))
         .toList();
   }
 

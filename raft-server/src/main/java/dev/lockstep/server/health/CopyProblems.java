@@ -238,15 +238,14 @@ final class CopyProblems {
         .map(member -> member.number("stuck.undecidable"))
         .filter(index -> members.stream().allMatch(m -> m.number("applied.index") < index))
         .findFirst()
-        .ifPresent(
-            index ->
-                scope.add(
-                    ProblemKind.ENTRY_UNDECIDABLE,
-                    "",
-                    "No node can apply the entry at index %d, and they cannot agree to fail it."
-                        .formatted(index),
-                    "Try the remedies above first: skipping the entry loses the write, even if it was acknowledged. As a last resort, stop all nodes, run 'lockstep recover --data DIR --skip-entry %d' on each, and start them."
-                        .formatted(index)));
+        .ifPresent(index ->
+            scope.add(
+                ProblemKind.ENTRY_UNDECIDABLE,
+                "",
+                "No node can apply the entry at index %d, and they cannot agree to fail it."
+                    .formatted(index),
+                "Try the remedies above first: skipping the entry loses the write, even if it was acknowledged. As a last resort, stop all nodes, run 'lockstep recover --data DIR --skip-entry %d' on each, and start them."
+                    .formatted(index)));
   }
 
   private void addIfReported(

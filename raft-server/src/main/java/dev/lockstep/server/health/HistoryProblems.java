@@ -41,16 +41,15 @@ final class HistoryProblems {
               + KEEP_ALL);
     }
     historiesOfFurther(answering)
-        .forEach(
-            (name, found) ->
-                list.add(
-                    new Problem(
-                        ProblemKind.HISTORIES_DIFFER,
-                        "",
-                        name,
-                        "The copies of database %s have different histories: %s."
-                            .formatted(name, text(found)),
-                        "Those that are replaced are set aside automatically: ask again.")));
+        .forEach((name, found) ->
+            list.add(
+                new Problem(
+                    ProblemKind.HISTORIES_DIFFER,
+                    "",
+                    name,
+                    "The copies of database %s have different histories: %s."
+                        .formatted(name, text(found)),
+                    "Those that are replaced are set aside automatically: ask again.")));
     report.outsiders().forEach(node -> outsider(node, answering, scope));
     for (MemberStatus member : answering) {
       AsideReport.ofStatus(member.values()).forEach(copy -> list.add(setAside(member.id(), copy)));
@@ -117,17 +116,14 @@ final class HistoryProblems {
       NodeReport.ofStatus(member.values())
           .copies()
           .values()
-          .forEach(
-              copy -> {
-                Map<String, List<String>> found =
-                    byId.computeIfAbsent(copy.id(), id -> new TreeMap<>());
-                found
-                    .computeIfAbsent(copy.history(), history -> new ArrayList<>())
-                    .add(member.id());
-                if (found.size() > 1) {
-                  byName.put(copy.name(), found);
-                }
-              });
+          .forEach(copy -> {
+            Map<String, List<String>> found =
+                byId.computeIfAbsent(copy.id(), id -> new TreeMap<>());
+            found.computeIfAbsent(copy.history(), history -> new ArrayList<>()).add(member.id());
+            if (found.size() > 1) {
+              byName.put(copy.name(), found);
+            }
+          });
     }
     return byName;
   }

@@ -50,13 +50,12 @@ final class PlacementProblems {
     CopyTrouble trouble = report.troubles().get(id);
     Optional<String> wait = Optional.ofNullable(report.waits().get(id));
     if (trouble == null) {
-      wait.ifPresent(
-          why ->
-              scope.add(
-                  ProblemKind.MOVE_STALLED,
-                  node,
-                  "%s reports that a new copy waits: %s.".formatted(node, why),
-                  "It goes on once that is solved." + (scope.isMain() ? "" : GIVE_UP)));
+      wait.ifPresent(why ->
+          scope.add(
+              ProblemKind.MOVE_STALLED,
+              node,
+              "%s reports that a new copy waits: %s.".formatted(node, why),
+              "It goes on once that is solved." + (scope.isMain() ? "" : GIVE_UP)));
       return;
     }
     String predicate =
@@ -141,10 +140,8 @@ final class PlacementProblems {
           database
               .copyOn(node)
               .map(CopyReport::receivedPercent)
-              .map(
-                  percent ->
-                      "the copy on %s does not vote yet; %d %% have arrived."
-                          .formatted(node, percent))
+              .map(percent ->
+                  "the copy on %s does not vote yet; %d %% have arrived.".formatted(node, percent))
               .orElse(node + " has no copy."),
           AWAIT_COPY);
     }

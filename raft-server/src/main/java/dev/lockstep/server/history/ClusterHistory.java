@@ -37,10 +37,9 @@ public final class ClusterHistory {
     sinceMillis = Math.min(sinceMillis, now.timeMillis());
     detector.observe(now);
     // Samples lie in the future if the clock was set back.
-    samples.removeIf(
-        sample ->
-            sample.timeMillis() > now.timeMillis()
-                || sample.timeMillis() <= now.timeMillis() - KEEP_MILLIS);
+    samples.removeIf(sample ->
+        sample.timeMillis() > now.timeMillis()
+            || sample.timeMillis() <= now.timeMillis() - KEEP_MILLIS);
     if (previous != null && now.timeMillis() > previous.timeMillis()) {
       LoadSample latest = LoadSample.between(previous, now);
       partial = partial == null ? latest : partial.followedBy(latest);

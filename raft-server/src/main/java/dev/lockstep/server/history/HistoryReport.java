@@ -35,14 +35,13 @@ public record HistoryReport(long nowMillis, List<LoadSample> samples, List<Clust
     List<LoadSample> samples = new ArrayList<>();
     List<ClusterEvent> events = new ArrayList<>();
     try {
-      values.forEach(
-          (key, value) -> {
-            if (key.startsWith(SAMPLE)) {
-              samples.add(LoadSample.decode(value));
-            } else if (key.startsWith(EVENT)) {
-              events.add(ClusterEvent.decode(key.substring(EVENT.length()), value));
-            }
-          });
+      values.forEach((key, value) -> {
+        if (key.startsWith(SAMPLE)) {
+          samples.add(LoadSample.decode(value));
+        } else if (key.startsWith(EVENT)) {
+          events.add(ClusterEvent.decode(key.substring(EVENT.length()), value));
+        }
+      });
       return new HistoryReport(Long.parseLong(values.get(NOW)), samples, events);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IOException("the node sent an invalid history: " + e.getMessage(), e);

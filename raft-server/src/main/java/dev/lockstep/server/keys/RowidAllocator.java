@@ -170,11 +170,10 @@ public final class RowidAllocator {
   public synchronized void release(Object transaction) {
     counters
         .values()
-        .removeIf(
-            counter ->
-                counter.open.remove(transaction) != null
-                    && counter.open.isEmpty()
-                    && counter.proposed == 0);
+        .removeIf(counter ->
+            counter.open.remove(transaction) != null
+                && counter.open.isEmpty()
+                && counter.proposed == 0);
   }
 
   /** Removes counters that are no longer in use. Call periodically. */

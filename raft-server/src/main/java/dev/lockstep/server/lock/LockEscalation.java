@@ -53,14 +53,13 @@ public final class LockEscalation {
     }
     List<Lock> locks = new ArrayList<>();
     byGroup(wanted)
-        .forEach(
-            (group, some) -> {
-              if (!isEscalated(group)) {
-                locks.addAll(some);
-              } else if (locksTables || requests < REQUESTS_MAX) {
-                locks.addAll(hullsWith(group, some));
-              }
-            });
+        .forEach((group, some) -> {
+          if (!isEscalated(group)) {
+            locks.addAll(some);
+          } else if (locksTables || requests < REQUESTS_MAX) {
+            locks.addAll(hullsWith(group, some));
+          }
+        });
     return locks;
   }
 

@@ -694,11 +694,10 @@ public final class LockManager {
     synchronized (this) {
       return queue.stream()
           .map(request -> request.conflict)
-          .anyMatch(
-              conflict ->
-                  conflict != null
-                      && conflict.isWith(owner)
-                      && (!conflict.isPinned() || conflict.mayPassRow()));
+          .anyMatch(conflict ->
+              conflict != null
+                  && conflict.isWith(owner)
+                  && (!conflict.isPinned() || conflict.mayPassRow()));
     }
   }
 

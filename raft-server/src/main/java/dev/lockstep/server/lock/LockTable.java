@@ -243,11 +243,10 @@ final class LockTable {
             ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, newIndex()).stream(),
             rowLocks
                 .ofTransactions(table)
-                .filter(
-                    held ->
-                        held.lock.mode() == LockMode.CHANGED_ROW
-                            || (held.lock.mode() == LockMode.SHARED_ROW
-                                && owner.role != Role.SERIALIZABLE)))
+                .filter(held ->
+                    held.lock.mode() == LockMode.CHANGED_ROW
+                        || (held.lock.mode() == LockMode.SHARED_ROW
+                            && owner.role != Role.SERIALIZABLE)))
         .flatMap(held -> held)
         .filter(held -> held.owner != owner && table.equals(tableOf(held.lock)))
         .map(Held::lock)

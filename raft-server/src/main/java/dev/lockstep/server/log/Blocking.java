@@ -29,19 +29,18 @@ public final class Blocking {
 
   /** Waits until the event has happened or was cancelled, but no longer than the given time. */
   public static void await(CompletableFuture<?> event, long millis) {
-    run(
-        () -> {
-          try {
-            event.get(millis, TimeUnit.MILLISECONDS);
-          } catch (TimeoutException | ExecutionException | CancellationException e) {
-            // Ignore the exception: the caller inspects the future to learn how the wait ended.
-          } catch (InterruptedException e) {
-            // Restoring the interrupt flag now would make every later call of this method return at
-            // once. So first wait for the event, without a timeout, and only then restore the flag.
-            event.handle((result, failure) -> result).join();
-            Thread.currentThread().interrupt();
-          }
-        });
+    run(() -> {
+      try {
+        event.get(millis, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException | ExecutionException | CancellationException e) {
+        // Ignore the exception: the caller inspects the future to learn how the wait ended.
+      } catch (InterruptedException e) {
+        // Restoring the interrupt flag now would make every later call of this method return at
+        // once. So first wait for the event, without a timeout, and only then restore the flag.
+        event.handle((result, failure) -> result).join();
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   public static void run(Runnable waiting) {

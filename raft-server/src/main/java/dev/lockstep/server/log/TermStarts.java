@@ -64,10 +64,9 @@ public final class TermStarts {
   public Optional<String> mismatch(long index, long term) {
     return Optional.ofNullable(starts.higherEntry(term))
         .filter(next -> next.getValue() <= index)
-        .map(
-            next ->
-                "it is at index %d of term %d, but their term %d begins at index %d"
-                    .formatted(index, term, next.getKey(), next.getValue()));
+        .map(next ->
+            "it is at index %d of term %d, but their term %d begins at index %d"
+                .formatted(index, term, next.getKey(), next.getValue()));
   }
 
   /** Returns {@code TERM=INDEX} for each term, separated by spaces. */

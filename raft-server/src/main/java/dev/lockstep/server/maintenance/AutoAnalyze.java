@@ -108,11 +108,10 @@ public final class AutoAnalyze implements AutoCloseable {
     }
     work =
         CompletableFuture.supplyAsync(this::measureNext, thread)
-            .thenCompose(
-                statistics ->
-                    statistics.isEmpty() || !isWanted()
-                        ? CompletableFuture.completedFuture(null)
-                        : propose(statistics));
+            .thenCompose(statistics ->
+                statistics.isEmpty() || !isWanted()
+                    ? CompletableFuture.completedFuture(null)
+                    : propose(statistics));
   }
 
   private boolean isWanted() {
@@ -196,16 +195,15 @@ public final class AutoAnalyze implements AutoCloseable {
     database.log().propose(term, new BackgroundProposal(new CloseSession(name, session, now)));
     return write
         .outcome()
-        .whenComplete(
-            (outcome, never) -> {
-              rest(Math.min(System.nanoTime() - begun, ENTRY_NANOS_MAX));
-              if (outcome instanceof CommandResult.Executed) {
-                LOG.info("the tables {} have new statistics", tables);
-              } else {
-                LOG.info("the statistics of {} were not stored: {}", tables, outcome);
-                roundIndex = -1;
-              }
-            });
+        .whenComplete((outcome, never) -> {
+          rest(Math.min(System.nanoTime() - begun, ENTRY_NANOS_MAX));
+          if (outcome instanceof CommandResult.Executed) {
+            LOG.info("the tables {} have new statistics", tables);
+          } else {
+            LOG.info("the statistics of {} were not stored: {}", tables, outcome);
+            roundIndex = -1;
+          }
+        });
   }
 
   /**

@@ -75,13 +75,12 @@ public final class FeedRetention {
   /** Adds each feed's size and the age of its oldest change to the node's status. */
   public void describe(Map<String, String> values) {
     long now = database.clock().now();
-    extents.forEach(
-        (name, extent) -> {
-          long age = extent.oldest() == null ? 0 : now - extent.oldest().toEpochMilli();
-          values.put("feed.changes." + name, String.valueOf(extent.changes()));
-          values.put("feed.bytes." + name, String.valueOf(extent.bytes()));
-          values.put("feed.oldestSeconds." + name, String.valueOf(Math.max(0, age / 1_000)));
-        });
+    extents.forEach((name, extent) -> {
+      long age = extent.oldest() == null ? 0 : now - extent.oldest().toEpochMilli();
+      values.put("feed.changes." + name, String.valueOf(extent.changes()));
+      values.put("feed.bytes." + name, String.valueOf(extent.bytes()));
+      values.put("feed.oldestSeconds." + name, String.valueOf(Math.max(0, age / 1_000)));
+    });
   }
 
   /**

@@ -46,14 +46,13 @@ final class Refreshing<T> {
       running =
           CompletableFuture.supplyAsync(
                   source, task -> DaemonThreads.create("lockstep-health", task).start())
-              .handle(
-                  (value, failure) -> {
-                    if (failure != null) {
-                      LOG.debug("the cluster's health is not known", failure);
-                    }
-                    latest = failure == null ? value : unknown;
-                    return null;
-                  });
+              .handle((value, failure) -> {
+                if (failure != null) {
+                  LOG.debug("the cluster's health is not known", failure);
+                }
+                latest = failure == null ? value : unknown;
+                return null;
+              });
     }
     return running;
   }

@@ -83,11 +83,10 @@ public final class NamedLockWaiters implements ReplicaListener {
         return false;
       }
       Map<SessionId, String> awaited = new HashMap<>();
-      queues.forEach(
-          (lock, queue) ->
-              queue.stream()
-                  .filter(NamedLockRequest::isUnanswered)
-                  .forEach(each -> awaited.put(each.session(), lock)));
+      queues.forEach((lock, queue) ->
+          queue.stream()
+              .filter(NamedLockRequest::isUnanswered)
+              .forEach(each -> awaited.put(each.session(), lock)));
       awaited.remove(request.session());
       SessionId holder = holders.apply(name);
       // Each edge is followed once, since the path may lead into a cycle of other sessions.

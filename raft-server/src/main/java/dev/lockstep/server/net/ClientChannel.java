@@ -250,12 +250,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   /** Closes the connection if an application waits on it for an answer. */
   void closeIfWaiting() {
-    execute(
-        () -> {
-          if (conversation != null && conversation.keepsApplicationWaiting()) {
-            context.close();
-          }
-        });
+    execute(() -> {
+      if (conversation != null && conversation.keepsApplicationWaiting()) {
+        context.close();
+      }
+    });
   }
 
   /** Sends the current leader and members to the client, if the handshake is complete. */
@@ -508,16 +507,14 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   private void delayHandshake(CompletionStage<?> due, Runnable next) {
     delayed = true;
-    due.thenRun(
-        () ->
-            execute(
-                () -> {
-                  delayed = false;
-                  if (state == State.HANDSHAKE) {
-                    next.run();
-                    readFrames();
-                  }
-                }));
+    due.thenRun(() ->
+        execute(() -> {
+          delayed = false;
+          if (state == State.HANDSHAKE) {
+            next.run();
+            readFrames();
+          }
+        }));
   }
 
   private void answerHandshake(int requestId, ClientService.Greeting greeting) {

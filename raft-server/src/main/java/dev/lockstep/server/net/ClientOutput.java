@@ -164,13 +164,12 @@ final class ClientOutput {
     // lose the message.
     duplex.config().setAutoRead(true);
     SslHandler tls = context.pipeline().get(SslHandler.class);
-    written.addListener(
-        sent -> {
-          if (tls == null) {
-            duplex.shutdownOutput();
-          } else {
-            tls.closeOutbound();
-          }
-        });
+    written.addListener(sent -> {
+      if (tls == null) {
+        duplex.shutdownOutput();
+      } else {
+        tls.closeOutbound();
+      }
+    });
   }
 }

@@ -142,9 +142,8 @@ public final class LockstepNode implements AutoCloseable {
     Database serving =
         databases.all().stream()
             .flatMap(hosted -> hosted.current().stream())
-            .filter(
-                open ->
-                    open.served().unavailable() == null && !open.log().status().leader().isEmpty())
+            .filter(open ->
+                open.served().unavailable() == null && !open.log().status().leader().isEmpty())
             .findFirst()
             .orElse(first);
     if (serving.served().isFirst()) {

@@ -308,15 +308,14 @@ public record NodeConfig(
     List<Member> group = new ArrayList<>(others);
     group.removeIf(member -> member.id().equals(node));
     group.add(self());
-    return changed(
-        copy -> {
-          copy.database = name;
-          copy.dataDirectory = directory;
-          copy.members = group;
-          copy.origin = newOrigin;
-          copy.standardMode = false;
-          copy.collation = DEFAULT_COLLATION;
-        });
+    return changed(copy -> {
+      copy.database = name;
+      copy.dataDirectory = directory;
+      copy.members = group;
+      copy.origin = newOrigin;
+      copy.standardMode = false;
+      copy.collation = DEFAULT_COLLATION;
+    });
   }
 
   /** Returns the id of an additional database, or an empty string for the first database. */

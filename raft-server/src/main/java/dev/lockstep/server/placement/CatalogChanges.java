@@ -137,11 +137,10 @@ public record CatalogChanges(String firstDatabase, NodeChoice choice) {
   public List<DatabaseEntry> dependingOn(String node) {
     Survey survey = choice.survey();
     return choice.catalog().live().stream()
-        .filter(
-            entry ->
-                entry.nodes().contains(node)
-                    || survey.members(entry.id()).contains(node)
-                    || (entry.state() == State.MOVING && survey.members(entry.id()).isEmpty()))
+        .filter(entry ->
+            entry.nodes().contains(node)
+                || survey.members(entry.id()).contains(node)
+                || (entry.state() == State.MOVING && survey.members(entry.id()).isEmpty()))
         .toList();
   }
 

@@ -72,9 +72,8 @@ public final class Coordinator {
     List<String> dead =
         choice.members().stream()
             .map(ClusterMember::id)
-            .filter(
-                node ->
-                    !choice.survey().answers(node) && hasLasted("silence of " + node, deathMillis))
+            .filter(node ->
+                !choice.survey().answers(node) && hasLasted("silence of " + node, deathMillis))
             .toList();
     List<DatabaseEntry> changes = new ArrayList<>();
     List<Action> actions = new ArrayList<>();
@@ -107,17 +106,15 @@ public final class Coordinator {
    */
   private Optional<DatabaseEntry> recovery(DatabaseEntry entry, Survey survey) {
     return survey
-        .only(
-            copy ->
-                !copy.history().equals(entry.history())
-                    && !entry.replacedHistories().contains(copy.history()))
+        .only(copy ->
+            !copy.history().equals(entry.history())
+                && !entry.replacedHistories().contains(copy.history()))
         .leader(entry.id())
-        .filter(
-            leader ->
-                survey.replaced().contains(entry.history())
-                    || (survey.copies(entry.id()).stream()
-                            .noneMatch(copy -> copy.history().equals(entry.history()))
-                        && hasLasted(entry, "silence of its history", SILENCE_MILLIS_MAX)))
+        .filter(leader ->
+            survey.replaced().contains(entry.history())
+                || (survey.copies(entry.id()).stream()
+                        .noneMatch(copy -> copy.history().equals(entry.history()))
+                    && hasLasted(entry, "silence of its history", SILENCE_MILLIS_MAX)))
         .map(leader -> entry.recoveredAs(leader.history()));
   }
 
@@ -190,10 +187,9 @@ public final class Coordinator {
     }
     List<String> kept =
         entry.nodes().stream()
-            .filter(
-                node ->
-                    choice.member(node).isPresent()
-                        || !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX))
+            .filter(node ->
+                choice.member(node).isPresent()
+                    || !hasLasted(entry, "absence of " + node, RETURN_MILLIS_MAX))
             .toList();
     List<String> nodes = choice.filled(entry.id(), kept, entry.copies(), entry.avoided());
     if (nodes.size() < entry.copies()) {
@@ -284,17 +280,16 @@ public final class Coordinator {
   private Optional<Action> handOver(DatabaseEntry entry, CopyReport leader, Survey survey) {
     return survey
         .copy(entry.id(), entry.nodes().get(0))
-        .filter(
-            copy ->
-                isPlaced(entry, leader)
-                    && !copy.node().equals(leader.node())
-                    && copy.is(Flag.HEALTHY)
-                    && hasLasted(
-                        entry,
-                        copy.node() + " fit in term " + leader.group().term(),
-                        HANDOVER_DELAY_MILLIS)
-                    && copy.appliedIndex() >= leader.appliedIndex() - LAG_ENTRIES_MAX
-                    && !leader.is(Flag.BUSY))
+        .filter(copy ->
+            isPlaced(entry, leader)
+                && !copy.node().equals(leader.node())
+                && copy.is(Flag.HEALTHY)
+                && hasLasted(
+                    entry,
+                    copy.node() + " fit in term " + leader.group().term(),
+                    HANDOVER_DELAY_MILLIS)
+                && copy.appliedIndex() >= leader.appliedIndex() - LAG_ENTRIES_MAX
+                && !leader.is(Flag.BUSY))
         .map(copy -> new Action.HandOver(entry.id(), leader, copy.node()));
   }
 

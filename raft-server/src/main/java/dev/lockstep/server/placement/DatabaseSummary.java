@@ -63,11 +63,10 @@ public record DatabaseSummary(
             .orElse(Map.of());
     List<DatabaseSummary> summaries = new ArrayList<>();
     NodeReport.below(ENTRY, newest)
-        .forEach(
-            (name, text) -> {
-              String[] fields = text.split(" ", -1);
-              summaries.add(of(name, fields[0], fields[1], List.of(fields[2].split(",")), survey));
-            });
+        .forEach((name, text) -> {
+          String[] fields = text.split(" ", -1);
+          summaries.add(of(name, fields[0], fields[1], List.of(fields[2].split(",")), survey));
+        });
     return summaries;
   }
 

@@ -59,10 +59,8 @@ public record NodeChoice(DatabaseCatalog catalog, List<ClusterMember> members, S
   List<String> filled(String id, List<String> kept, int copies, String avoidedIncarnation) {
     Stream<String> added =
         eligible().stream()
-            .filter(
-                member ->
-                    avoidedIncarnation.isEmpty()
-                        || !member.incarnation().equals(avoidedIncarnation))
+            .filter(member ->
+                avoidedIncarnation.isEmpty() || !member.incarnation().equals(avoidedIncarnation))
             .map(ClusterMember::id)
             .filter(node -> !kept.contains(node) && survey.answers(node) && hasSlot(node))
             .filter(node -> room().shortage(id, node).isEmpty())

@@ -30,16 +30,15 @@ public record NodePlan(
   /** Whether any step could depend on what other nodes report. */
   public boolean needsSurvey() {
     return catalog.live().stream()
-        .anyMatch(
-            entry -> {
-              CopyReport copy = own.copies().get(entry.id());
-              return copy == null
-                  ? isWanted(entry)
-                  : !isWanted(entry)
-                      || !copy.is(Flag.HEALTHY)
-                      || copy.is(Flag.JOINING)
-                      || !copy.history().equals(entry.history());
-            });
+        .anyMatch(entry -> {
+          CopyReport copy = own.copies().get(entry.id());
+          return copy == null
+              ? isWanted(entry)
+              : !isWanted(entry)
+                  || !copy.is(Flag.HEALTHY)
+                  || copy.is(Flag.JOINING)
+                  || !copy.history().equals(entry.history());
+        });
   }
 
   /** Returns at most one step for each database. */
@@ -82,10 +81,8 @@ public record NodePlan(
         || survey
             .within(catalog)
             .leader(copy.id())
-            .filter(
-                leader ->
-                    !leader.history().equals(copy.history())
-                        && !replaced.contains(leader.history()))
+            .filter(leader ->
+                !leader.history().equals(copy.history()) && !replaced.contains(leader.history()))
             // A recovery says what it replaces only once it has started.
             .filter(leader -> copy.hasStarted())
             .isPresent();

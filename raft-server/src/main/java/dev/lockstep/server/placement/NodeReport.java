@@ -133,12 +133,11 @@ public record NodeReport(
   /** Returns the values whose keys have this prefix, by the rest of the key. */
   static Map<String, String> below(String prefix, Map<String, String> status) {
     Map<String, String> values = new TreeMap<>();
-    status.forEach(
-        (key, value) -> {
-          if (key.startsWith(prefix)) {
-            values.put(key.substring(prefix.length()), value);
-          }
-        });
+    status.forEach((key, value) -> {
+      if (key.startsWith(prefix)) {
+        values.put(key.substring(prefix.length()), value);
+      }
+    });
     return values;
   }
 }

@@ -39,26 +39,21 @@ public record Survey(List<NodeReport> reports, Set<String> replaced) {
 
   /** Leaves out the copies whose history is replaced, or is not the one in the catalog. */
   Survey within(DatabaseCatalog catalog) {
-    return only(
-        copy ->
-            catalog
-                .withId(copy.id())
-                .map(DatabaseEntry::history)
-                .equals(Optional.of(copy.history())));
+    return only(copy ->
+        catalog.withId(copy.id()).map(DatabaseEntry::history).equals(Optional.of(copy.history())));
   }
 
   /** Leaves out the copies whose history is replaced, and those that fail the test. */
   Survey only(Predicate<CopyReport> test) {
     return new Survey(
         reports.stream()
-            .map(
-                report -> {
-                  Map<String, CopyReport> copies = new TreeMap<>(report.copies());
-                  copies
-                      .values()
-                      .removeIf(copy -> replaced.contains(copy.history()) || !test.test(copy));
-                  return report.withCopies(copies);
-                })
+            .map(report -> {
+              Map<String, CopyReport> copies = new TreeMap<>(report.copies());
+              copies
+                  .values()
+                  .removeIf(copy -> replaced.contains(copy.history()) || !test.test(copy));
+              return report.withCopies(copies);
+            })
             .toList(),
         replaced);
   }

@@ -130,14 +130,12 @@ public final class TransactionPolicy {
     if (profile.updateLocksLeft.size() > SITES_MAX) {
       profile.updateLocksLeft.clear();
     }
-    sites.forEach(
-        (site, changed) ->
-            profile.updateLocksLeft.put(
-                site,
-                changed
-                    ? Profile.MEMORY
-                    : Math.max(
-                        0, profile.updateLocksLeft.getOrDefault(site, Profile.PROBATION) - 1)));
+    sites.forEach((site, changed) ->
+        profile.updateLocksLeft.put(
+            site,
+            changed
+                ? Profile.MEMORY
+                : Math.max(0, profile.updateLocksLeft.getOrDefault(site, Profile.PROBATION) - 1)));
   }
 
   /**

@@ -205,9 +205,8 @@ public final class ServedDatabase {
     }
     return replica
         .fault()
-        .map(
-            fault ->
-                Failures.unavailable("node " + options.nodeId() + " is out of service: " + fault))
+        .map(fault ->
+            Failures.unavailable("node " + options.nodeId() + " is out of service: " + fault))
         .orElse(null);
   }
 

@@ -278,13 +278,12 @@ public final class SequenceAllocator {
         term,
         ANY_TRIGGERS,
         unused.stream()
-            .map(
-                range ->
-                    update(
-                        SequenceUpdate.ofReturn(range.sequence()),
-                        range.first(),
-                        range.number(range.count()),
-                        range.increment()))
+            .map(range ->
+                update(
+                    SequenceUpdate.ofReturn(range.sequence()),
+                    range.first(),
+                    range.number(range.count()),
+                    range.increment()))
             .toList(),
         result -> {},
         failure -> {});

@@ -179,10 +179,9 @@ public final class SerialInserts {
       return;
     }
     boolean succeeded = step.result() instanceof CommandResult.Executed;
-    targets.forEach(
-        (table, target) -> {
-          long greatest = Math.max(target.keys.greatestGiven(), own.greatestOfLastRun(table));
-          own.noteInserted(table, succeeded ? greatest : 0);
-        });
+    targets.forEach((table, target) -> {
+      long greatest = Math.max(target.keys.greatestGiven(), own.greatestOfLastRun(table));
+      own.noteInserted(table, succeeded ? greatest : 0);
+    });
   }
 }

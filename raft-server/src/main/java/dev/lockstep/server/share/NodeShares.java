@@ -43,12 +43,11 @@ public final class NodeShares {
     private final Map<Resource, Share> own = new EnumMap<>(Resource.class);
 
     private Account() {
-      all.forEach(
-          (resource, shares) -> {
-            Share share = new Share(shares);
-            shares.add(share);
-            own.put(resource, share);
-          });
+      all.forEach((resource, shares) -> {
+        Share share = new Share(shares);
+        shares.add(share);
+        own.put(resource, share);
+      });
     }
 
     public Share of(Resource resource) {

@@ -66,15 +66,14 @@ public record Definitions(Map<String, Relation> relations) {
     }
     while (!unsearched.isEmpty()) {
       String view = unsearched.remove();
-      relations.forEach(
-          (name, user) -> {
-            if (mayName(user.attached, view) || (user.isView && mayName(user.sql, view))) {
-              changed.add(name);
-              if (user.isView && views.add(name)) {
-                unsearched.add(name);
-              }
-            }
-          });
+      relations.forEach((name, user) -> {
+        if (mayName(user.attached, view) || (user.isView && mayName(user.sql, view))) {
+          changed.add(name);
+          if (user.isView && views.add(name)) {
+            unsearched.add(name);
+          }
+        }
+      });
     }
     return new Difference(changed, views);
   }

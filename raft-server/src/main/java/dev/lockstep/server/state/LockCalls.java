@@ -67,14 +67,13 @@ public final class LockCalls implements NamedLocks {
    */
   public CommandResult end(CommandResult result) {
     if (result instanceof Executed) {
-      changed.forEach(
-          (name, lock) -> {
-            if (lock == null) {
-              locks.remove(name);
-            } else {
-              locks.put(lock);
-            }
-          });
+      changed.forEach((name, lock) -> {
+        if (lock == null) {
+          locks.remove(name);
+        } else {
+          locks.put(lock);
+        }
+      });
     }
     CommandResult told = busy == null ? result : busy;
     abandon();

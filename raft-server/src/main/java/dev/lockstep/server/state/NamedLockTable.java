@@ -110,12 +110,11 @@ public final class NamedLockTable {
    */
   List<Lock> held() {
     List<Lock> held = new ArrayList<>(changed.values());
-    committed.forEach(
-        (name, lock) -> {
-          if (!changed.containsKey(name)) {
-            held.add(lock);
-          }
-        });
+    committed.forEach((name, lock) -> {
+      if (!changed.containsKey(name)) {
+        held.add(lock);
+      }
+    });
     held.removeIf(Objects::isNull);
     return held;
   }
@@ -151,14 +150,13 @@ public final class NamedLockTable {
 
   /** Makes the pending lock changes permanent, after the SQLite transaction has committed. */
   void commit() {
-    changed.forEach(
-        (name, lock) -> {
-          if (lock != null) {
-            committed.put(name, lock);
-          } else if (committed.remove(name) != null) {
-            released.add(name);
-          }
-        });
+    changed.forEach((name, lock) -> {
+      if (lock != null) {
+        committed.put(name, lock);
+      } else if (committed.remove(name) != null) {
+        released.add(name);
+      }
+    });
     changed.clear();
     committedCount = committed.size();
   }

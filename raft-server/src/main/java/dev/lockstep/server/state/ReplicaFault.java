@@ -47,11 +47,9 @@ public final class ReplicaFault extends RuntimeException {
   /** Whether a failure, or one of its causes, is an I/O error of Java or of SQLite. */
   public static boolean isInputOutput(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof IOException
-                    || (cause instanceof SQLException sql
-                        && FILE_ERRORS.contains(sql.getErrorCode())));
+        .anyMatch(cause ->
+            cause instanceof IOException
+                || (cause instanceof SQLException sql && FILE_ERRORS.contains(sql.getErrorCode())));
   }
 
   public boolean isDiskFull() {

@@ -204,15 +204,14 @@ public final class SessionTable {
 
   /** Publishes the pending changes to other threads, after the SQLite transaction has committed. */
   public void commit() {
-    changed.forEach(
-        (id, session) -> {
-          if (session == null) {
-            Session former = committed.remove(id);
-            memoryBytes -= former == null ? 0 : former.memoryBytes();
-          } else {
-            store(committed, session);
-          }
-        });
+    changed.forEach((id, session) -> {
+      if (session == null) {
+        Session former = committed.remove(id);
+        memoryBytes -= former == null ? 0 : former.memoryBytes();
+      } else {
+        store(committed, session);
+      }
+    });
     changed.clear();
     removedRows.clear();
     locks.commit();

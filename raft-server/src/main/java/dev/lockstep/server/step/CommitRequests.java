@@ -116,11 +116,10 @@ public final class CommitRequests {
     Failure ended =
         request
             .outcome()
-            .takeBack(
-                why -> {
-                  transaction.abort();
-                  request.outcome().decide(why);
-                });
+            .takeBack(why -> {
+              transaction.abort();
+              request.outcome().decide(why);
+            });
     if (ended != null) {
       transaction.abort();
       request.outcome().decide(ended);

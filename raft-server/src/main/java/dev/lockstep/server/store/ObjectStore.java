@@ -67,12 +67,11 @@ public interface ObjectStore extends AutoCloseable {
   private static ObjectStore open(StoreLocation location, boolean patient) throws IOException {
     return ServiceLoader.load(Provider.class, Provider.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IOException(
-                    location
-                        + " cannot be used here: only the installed program 'lockstep' has the"
-                        + " library for it. Give a directory"))
+        .orElseThrow(() ->
+            new IOException(
+                location
+                    + " cannot be used here: only the installed program 'lockstep' has the"
+                    + " library for it. Give a directory"))
         .open(location, patient);
   }
 }

@@ -61,11 +61,8 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
   static List<KeyRange> tablesNamedIn(Stream<String> texts) {
     return texts
         .distinct()
-        .flatMap(
-            sql ->
-                SqlTokens.of(sql).stream()
-                    .filter(Footprint::isName)
-                    .map(name -> name.unquoted(sql)))
+        .flatMap(sql ->
+            SqlTokens.of(sql).stream().filter(Footprint::isName).map(name -> name.unquoted(sql)))
         .distinct()
         .map(KeyRange::wholeTable)
         .toList();

@@ -278,13 +278,12 @@ final class FoundRows {
     }
     Map<String, String> texts = new HashMap<>();
     Map<String, SkippingPart> parts = new HashMap<>(step.ranges().skipping());
-    searches.forEach(
-        (sql, search) -> {
-          if (search.isComplete && search.executions > 0) {
-            texts.put(sql, search.weakerSql());
-            parts.put(texts.get(sql), new SkippingPart(sql, Set.of(), List.of()));
-          }
-        });
+    searches.forEach((sql, search) -> {
+      if (search.isComplete && search.executions > 0) {
+        texts.put(sql, search.weakerSql());
+        parts.put(texts.get(sql), new SkippingPart(sql, Set.of(), List.of()));
+      }
+    });
     NewStep restricted =
         texts.isEmpty() ? null : LockingCall.rewritten(step, texts, parts, step.large());
     if (restricted == null || !steps.hasRoom(restricted.bytes())) {
@@ -301,11 +300,10 @@ final class FoundRows {
     Map<String, StatementRanges> parts = call.ranges().ranges().get(0).parts();
     List<String> withoutProbes = new ArrayList<>();
     RoutineProgram.parse(call.sql())
-        .mapSql(
-            part -> {
-              withoutProbes.add(part.text());
-              return part;
-            });
+        .mapSql(part -> {
+          withoutProbes.add(part.text());
+          return part;
+        });
     return withoutProbes.stream()
         .filter(Subqueries::areIn)
         .map(parts::get)

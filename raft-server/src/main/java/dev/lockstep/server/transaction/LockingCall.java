@@ -139,9 +139,8 @@ final class LockingCall {
       if (statement.isProgram() && !texts.isEmpty()) {
         sql =
             RoutineProgram.parse(sql)
-                .mapSql(
-                    part ->
-                        part.with(texts.getOrDefault(part.text(), part.text()), part.arguments()))
+                .mapSql(part ->
+                    part.with(texts.getOrDefault(part.text(), part.text()), part.arguments()))
                 .text();
       }
       if (!LockingStep.fits(sql)) {

@@ -119,9 +119,8 @@ final class LockingStep {
       choice.make(found);
       Stream<KeyRange> others =
           reads.stream()
-              .filter(
-                  range ->
-                      lock.keys().stream().noneMatch(key -> key.table().equals(range.table())));
+              .filter(range ->
+                  lock.keys().stream().noneMatch(key -> key.table().equals(range.table())));
       return workspace.runLocked(
           withText(step, named), null, Stream.concat(rowRanges.stream(), others).toList(), needs);
     }

@@ -411,11 +411,10 @@ final class LongWork implements WriterLock.Interruptible {
     boolean[] inForce = {false};
     boolean given =
         required != null
-            && required.pass(
-                () -> {
-                  inForce[0] = isInForce(required);
-                  return inForce[0] && proposal.getAsBoolean();
-                });
+            && required.pass(() -> {
+              inForce[0] = isInForce(required);
+              return inForce[0] && proposal.getAsBoolean();
+            });
     if (!inForce[0]) {
       throw new TransactionLostException(
           SqlState.SERIALIZATION_FAILURE,

@@ -186,9 +186,8 @@ final class RowFinder {
       // quote() cuts a string off. Lock the row by its key alone, with an empty key range.
       rows.add(new Lock(LockMode.ROW, KeyRange.nothingOf(table), identity));
     }
-    found.forEach(
-        range ->
-            rows.add(lockOn(range.table() == null ? KeyRange.wholeTable(table) : range, identity)));
+    found.forEach(range ->
+        rows.add(lockOn(range.table() == null ? KeyRange.wholeTable(table) : range, identity)));
   }
 
   /**

@@ -139,12 +139,11 @@ final class SchemaDependencies {
   void dependOnKey(int keyDigest) {
     if (source != null) {
       source =
-          source.copy(
-              translator ->
-                  analyzer ->
-                      hasKey(keyDigest)
-                          ? translator.translate(analyzer)
-                          : Translation.refused(SqlModes.SCHEMA_CHANGED));
+          source.copy(translator ->
+              analyzer ->
+                  hasKey(keyDigest)
+                      ? translator.translate(analyzer)
+                      : Translation.refused(SqlModes.SCHEMA_CHANGED));
     }
   }
 

@@ -112,15 +112,14 @@ final class SnapshotWorkspace implements Workspace {
     if (!steps.neededBy(reads, Set.of()).isEmpty()) {
       return new NeedsWriter();
     }
-    return work(
-        () -> {
-          // Like changed rows, a changed part of the schema is a reason to move.
-          if (snapshot != null && !frozen && !plannedHolds() && !move()) {
-            return new NeedsWriter();
-          }
-          Optional<List<KeyRange>> locked = lockAndRefresh(step, reads);
-          return locked.isPresent() ? runTranslated(step, locked.get()) : new NeedsWriter();
-        });
+    return work(() -> {
+      // Like changed rows, a changed part of the schema is a reason to move.
+      if (snapshot != null && !frozen && !plannedHolds() && !move()) {
+        return new NeedsWriter();
+      }
+      Optional<List<KeyRange>> locked = lockAndRefresh(step, reads);
+      return locked.isPresent() ? runTranslated(step, locked.get()) : new NeedsWriter();
+    });
   }
 
   /** Runs a step of queries on the latest commit, without locks and without validating any step. */
@@ -130,12 +129,11 @@ final class SnapshotWorkspace implements Workspace {
       return new NeedsWriter();
     }
     try {
-      return work(
-          () -> {
-            setCandidate(context.readers.takeForOneRequest());
-            takeCandidate();
-            return plannedHolds() ? runTranslated(step, reads) : new NeedsWriter();
-          });
+      return work(() -> {
+        setCandidate(context.readers.takeForOneRequest());
+        takeCandidate();
+        return plannedHolds() ? runTranslated(step, reads) : new NeedsWriter();
+      });
     } finally {
       dropSnapshot();
     }
@@ -166,19 +164,18 @@ final class SnapshotWorkspace implements Workspace {
   /** Runs a query that is not recorded as a step. The view must be {@linkplain #freeze frozen}. */
   <T, E extends Exception> T read(SnapshotQuery<T, E> query)
       throws TransactionLostException, E, Interrupted {
-    return this.<T, E>work(
-        () -> {
-          if ((snapshot == null || isReadCommitted) && !move()) {
-            throw lose(steps.conflictOfRequest(List.of()));
-          }
-          boolean holds = plannedHolds();
-          // Run it in any case, so that a table which is newer than the snapshot gives its error.
-          T result = query.run(snapshot.connection());
-          if (!holds) {
-            throw lose(steps.conflictOfRequest(List.of()));
-          }
-          return result;
-        });
+    return this.<T, E>work(() -> {
+      if ((snapshot == null || isReadCommitted) && !move()) {
+        throw lose(steps.conflictOfRequest(List.of()));
+      }
+      boolean holds = plannedHolds();
+      // Run it in any case, so that a table which is newer than the snapshot gives its error.
+      T result = query.run(snapshot.connection());
+      if (!holds) {
+        throw lose(steps.conflictOfRequest(List.of()));
+      }
+      return result;
+    });
   }
 
   private TransactionLostException lose(Conflict conflict) {
@@ -430,21 +427,20 @@ final class SnapshotWorkspace implements Workspace {
     if (fresh && (steps.ranOnSameSnapshot() || !start.certifiesQueries())) {
       return;
     }
-    work(
-        () -> {
-          if (snapshot == null || !fresh) {
-            setCandidate(context.readers.take());
-            takeCandidate();
-          }
-          for (ExecutedStep step : steps.list()) {
-            if (!step.isEmptySavepoint
-                && step.ranAt != snapshot.index()
-                && !givesSameResult(step, snapshot)) {
-              throw lose(steps.conflictOf(step));
-            }
-          }
-          return null;
-        });
+    work(() -> {
+      if (snapshot == null || !fresh) {
+        setCandidate(context.readers.take());
+        takeCandidate();
+      }
+      for (ExecutedStep step : steps.list()) {
+        if (!step.isEmptySavepoint
+            && step.ranAt != snapshot.index()
+            && !givesSameResult(step, snapshot)) {
+          throw lose(steps.conflictOf(step));
+        }
+      }
+      return null;
+    });
   }
 
   private <T, E extends Exception> T work(Work<T, E> work)

@@ -145,14 +145,13 @@ public final class ConcurrentIndexes {
 
   /** Adds the progress of each build to the node's status. */
   void describe(Map<String, String> values) {
-    uses.forEach(
-        (use, progress) -> {
-          if (progress.build() != 0 && use.request().given() == null) {
-            String name = QualifiedName.inMessage(IndexBuilds.nameIn(use.statement()));
-            values.put("index.percent." + name, String.valueOf(progress.percent()));
-            values.put("index.backlog." + name, String.valueOf(progress.backlog()));
-          }
-        });
+    uses.forEach((use, progress) -> {
+      if (progress.build() != 0 && use.request().given() == null) {
+        String name = QualifiedName.inMessage(IndexBuilds.nameIn(use.statement()));
+        values.put("index.percent." + name, String.valueOf(progress.percent()));
+        values.put("index.backlog." + name, String.valueOf(progress.backlog()));
+      }
+    });
   }
 
   /** Starts to remove unused builds, if there are any. Call periodically; does not block. */

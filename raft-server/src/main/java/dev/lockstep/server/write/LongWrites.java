@@ -234,11 +234,10 @@ final class LongWrites {
             Failures.busy("the write takes long and found no pause between the writes of others"));
       } else {
         try {
-          thread.execute(
-              () -> {
-                run(request);
-                open.remove(this);
-              });
+          thread.execute(() -> {
+            run(request);
+            open.remove(this);
+          });
         } catch (RejectedExecutionException e) {
           refuse(request, Failures.unavailable("this node is stopping"));
         }
@@ -332,13 +331,12 @@ final class LongWrites {
             WriteBarrier.textOf(command.statements().get(0).call().sql()));
         followersLag = true;
       }
-      trial.propose(
-          entry ->
-              request.outcome().claim()
-                  && proposals.propose(
-                      request,
-                      entry,
-                      new LongWrite(command, refusals, trials + 1, plan, trial::ended)));
+      trial.propose(entry ->
+          request.outcome().claim()
+              && proposals.propose(
+                  request,
+                  entry,
+                  new LongWrite(command, refusals, trials + 1, plan, trial::ended)));
       return null;
     }
   }

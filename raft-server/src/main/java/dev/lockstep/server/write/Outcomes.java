@@ -131,12 +131,11 @@ public final class Outcomes implements PendingWrite.Proposer {
   /** Returns the other attempts of a request's write that are running as steps. */
   private Stream<Request> othersInSteps(Request request, SessionId session, long sequence) {
     return stepwise.stream()
-        .filter(
-            other ->
-                !other.equals(request)
-                    && other.message() instanceof Execute execute
-                    && execute.session().equals(session)
-                    && execute.sequence() == sequence);
+        .filter(other ->
+            !other.equals(request)
+                && other.message() instanceof Execute execute
+                && execute.session().equals(session)
+                && execute.sequence() == sequence);
   }
 
   /**
@@ -214,14 +213,13 @@ public final class Outcomes implements PendingWrite.Proposer {
   private void unlessApplied(Request request, Execute execute, ServerMessage why) {
     database
         .log()
-        .readIndex(
-            (index, failure) -> {
-              if (failure != null) {
-                request.outcome().decide(database.failureOfRead(failure));
-              } else {
-                decide(request, execute.session(), execute.sequence(), why);
-              }
-            });
+        .readIndex((index, failure) -> {
+          if (failure != null) {
+            request.outcome().decide(database.failureOfRead(failure));
+          } else {
+            decide(request, execute.session(), execute.sequence(), why);
+          }
+        });
   }
 
   private void decide(Request request, SessionId session, long sequence, ServerMessage refusal) {

@@ -102,23 +102,21 @@ final class ApplyMemoryTest {
     TestTransaction transaction = cluster.begin(bob);
     CompletableFuture<CommandResult> step = new CompletableFuture<>();
     Thread client =
-        new Thread(
-            () -> {
-              try {
-                step.complete(transaction.step("UPDATE t SET v = 0"));
-              } catch (TransactionLostException | RuntimeException | Error e) {
-                step.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            step.complete(transaction.step("UPDATE t SET v = 0"));
+          } catch (TransactionLostException | RuntimeException | Error e) {
+            step.completeExceptionally(e);
+          }
+        });
     connection()
-        .addUpdateListener(
-            (type, database, table, row) -> {
-              if (client.getState() == Thread.State.NEW) {
-                client.start();
-                await().until(cluster.leader.replica.access().lock()::isWaitedFor);
-                throw new OutOfMemoryError("for a test");
-              }
-            });
+        .addUpdateListener((type, database, table, row) -> {
+          if (client.getState() == Thread.State.NEW) {
+            client.start();
+            await().until(cluster.leader.replica.access().lock()::isWaitedFor);
+            throw new OutOfMemoryError("for a test");
+          }
+        });
 
     CommandResult result = cluster.execute(alice, "INSERT INTO t(v) VALUES ('once')");
 

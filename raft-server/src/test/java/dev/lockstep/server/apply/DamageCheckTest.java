@@ -70,10 +70,8 @@ final class DamageCheckTest {
   void entryThatMeetsCorruptionGetsNoResultAndIsNamed() {
     String failing = "INSERT INTO other SELECT a FROM t WHERE json_array(a) = '[[1]]' AND b = 7";
 
-    assertThatThrownBy(
-            () ->
-                test.apply(
-                    execute(3, "DELETE FROM other"), execute(4, failing), execute(5, failing)))
+    assertThatThrownBy(() ->
+            test.apply(execute(3, "DELETE FROM other"), execute(4, failing), execute(5, failing)))
         .hasMessageContaining("UNKNOWN");
 
     assertThat(test.replica.condemnation().orElseThrow()).endsWith("entry at index 5");

@@ -14,12 +14,10 @@ public record DialectSession(ZoneOffsets zone, SessionSettings settings) {
   /** Zones east and west of UTC, with and without daylight saving time. */
   public static final List<DialectSession> ALL =
       Stream.of("America/Los_Angeles", "Europe/Berlin", "Asia/Kathmandu")
-          .map(
-              name ->
-                  new DialectSession(
-                      ZoneOffsets.ofAllYears(ZoneId.of(name)),
-                      SessionSettings.of(
-                          Map.of(SessionSettings.TIME_ZONE, name, "app.office", name))))
+          .map(name ->
+              new DialectSession(
+                  ZoneOffsets.ofAllYears(ZoneId.of(name)),
+                  SessionSettings.of(Map.of(SessionSettings.TIME_ZONE, name, "app.office", name))))
           .toList();
 
   /** Returns what a node puts into the log beside a statement: only the parts that it can read. */

@@ -344,10 +344,9 @@ final class FeedCaptureTest {
         cluster.leader.parts.analyzer.analyze("ALTER TABLE t ALTER COLUMN v TYPE " + type);
     List<StatementCommand> parts =
         rebuild.statements().stream()
-            .map(
-                part ->
-                    new StatementCommand(
-                        new StatementCall(part.sql()), StatementCommand.Kind.DEFINITION))
+            .map(part ->
+                new StatementCommand(
+                    new StatementCall(part.sql()), StatementCommand.Kind.DEFINITION))
             .toList();
     assertThat(cluster.apply(TestReplica.execute(session, cluster.nextSequence(session), parts)))
         .isInstanceOf(CommandResult.Executed.class);

@@ -92,14 +92,13 @@ final class FeedReplay {
     assertThat(copy.tables().keySet()).isEqualTo(expected.tables().keySet());
     copy.tables().keySet().removeAll(unchecked);
     copy.tables()
-        .forEach(
-            (table, rows) ->
-                assertThat(rows)
-                    .as(table)
-                    .containsExactlyInAnyOrderElementsOf(
-                        expected.tables().get(table).stream()
-                            .map(spelling(altered.contains(table)))
-                            .toList()));
+        .forEach((table, rows) ->
+            assertThat(rows)
+                .as(table)
+                .containsExactlyInAnyOrderElementsOf(
+                    expected.tables().get(table).stream()
+                        .map(spelling(altered.contains(table)))
+                        .toList()));
   }
 
   private boolean haveColumnsOf(String schema, List<String> rows) throws SQLException {
@@ -120,13 +119,10 @@ final class FeedReplay {
   /** Spells equal numbers alike, since an ALTER that turns 1 into 1.0 gives no update. */
   private static String byValue(String row) {
     return REAL.matcher(row)
-        .replaceAll(
-            real -> {
-              double value = Double.parseDouble(real.group());
-              return value == Math.rint(value)
-                  ? new BigDecimal(value).toPlainString()
-                  : real.group();
-            });
+        .replaceAll(real -> {
+          double value = Double.parseDouble(real.group());
+          return value == Math.rint(value) ? new BigDecimal(value).toPlainString() : real.group();
+        });
   }
 
   private void apply(ResultSet change, List<String> rows, UnaryOperator<String> spelling)

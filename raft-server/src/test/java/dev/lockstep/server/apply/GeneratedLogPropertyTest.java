@@ -123,15 +123,14 @@ final class GeneratedLogPropertyTest {
       List<Future<?>> running = new ArrayList<>();
       for (int i = 0; i < THREADS; i++) {
         running.add(
-            threads.submit(
-                () -> {
-                  long seed;
-                  while ((seed = next.getAndIncrement()) < first + cases
-                      && failureCount() < failuresMax) {
-                    run(seed, place.resolve(Long.toString(seed)), subject);
-                  }
-                  return null;
-                }));
+            threads.submit(() -> {
+              long seed;
+              while ((seed = next.getAndIncrement()) < first + cases
+                  && failureCount() < failuresMax) {
+                run(seed, place.resolve(Long.toString(seed)), subject);
+              }
+              return null;
+            }));
       }
       for (Future<?> each : running) {
         each.get();

@@ -57,14 +57,13 @@ final class GeneratorCounts {
   /** All refusals with an example of each. */
   synchronized String refusals() {
     StringBuilder out = new StringBuilder();
-    refusals.forEach(
-        (reason, count) ->
-            out.append(count)
-                .append(" x ")
-                .append(reason)
-                .append("   e.g. ")
-                .append(examples.get(reason))
-                .append('\n'));
+    refusals.forEach((reason, count) ->
+        out.append(count)
+            .append(" x ")
+            .append(reason)
+            .append("   e.g. ")
+            .append(examples.get(reason))
+            .append('\n'));
     return out.toString();
   }
 

@@ -156,11 +156,10 @@ final class NoMemory {
     test.applyOne(checkpoint);
     test.applyOne(execute(3, "DELETE FROM t"));
     await()
-        .until(
-            () -> {
-              test.applyOne(checkpoint);
-              return !test.replica.contents().reports().isEmpty();
-            });
+        .until(() -> {
+          test.applyOne(checkpoint);
+          return !test.replica.contents().reports().isEmpty();
+        });
   }
 
   private static CompletableFuture<List<CommandResult>> applyElsewhere(

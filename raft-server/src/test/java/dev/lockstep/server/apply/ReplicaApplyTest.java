@@ -97,9 +97,8 @@ final class ReplicaApplyTest {
         SESSION,
         sequence,
         Stream.of(sql)
-            .map(
-                text ->
-                    new StatementCommand(new StatementCall(text), Kind.DEFINITION, Rows.NONE, 0))
+            .map(text ->
+                new StatementCommand(new StatementCall(text), Kind.DEFINITION, Rows.NONE, 0))
             .toList());
   }
 

@@ -60,12 +60,11 @@ final class ReplicaFaultTest {
 
   private void assertUnknown(List<Waiter> waiters) {
     assertThat(waiters)
-        .allSatisfy(
-            waiter -> {
-              assertThat(waiter.results).isEmpty();
-              assertThat(waiter.failures).hasSize(1);
-              assertThat(waiter.failures.get(0).kind().outcomeUnknown()).isTrue();
-            });
+        .allSatisfy(waiter -> {
+          assertThat(waiter.results).isEmpty();
+          assertThat(waiter.failures).hasSize(1);
+          assertThat(waiter.failures.get(0).kind().outcomeUnknown()).isTrue();
+        });
   }
 
   @Test

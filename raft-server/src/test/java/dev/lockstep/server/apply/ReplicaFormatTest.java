@@ -68,11 +68,10 @@ final class ReplicaFormatTest {
     assertThat(test.replica.format()).isEqualTo(1);
     assertThat(test.replica.refusal(execute(2, "DELETE FROM t").encode())).isEmpty();
     assertThat(test.replica.refusal(newEntry(2)))
-        .hasValueSatisfying(
-            why ->
-                assertThat(why)
-                    .startsWith("this needs format 2, and the cluster has agreed on format 1: it")
-                    .contains("available when all members run a version that reads format 2"));
+        .hasValueSatisfying(why ->
+            assertThat(why)
+                .startsWith("this needs format 2, and the cluster has agreed on format 1: it")
+                .contains("available when all members run a version that reads format 2"));
 
     test.applyOne(RAISE);
 

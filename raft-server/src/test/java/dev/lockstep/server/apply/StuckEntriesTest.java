@@ -168,13 +168,12 @@ final class StuckEntriesTest {
     test = new TestReplica(directory.resolve("older"));
     connect("new", 0);
 
-    assertThatThrownBy(
-            () ->
-                test.apply(
-                    TestReplica.open(SESSION),
-                    execute(1, "CREATE TABLE t (v)"),
-                    new RaiseFormat(DATABASE, FirstFormat.VOIDED_WRITES),
-                    execute(2, HARMLESS)))
+    assertThatThrownBy(() ->
+            test.apply(
+                TestReplica.open(SESSION),
+                execute(1, "CREATE TABLE t (v)"),
+                new RaiseFormat(DATABASE, FirstFormat.VOIDED_WRITES),
+                execute(2, HARMLESS)))
         .isInstanceOf(ApplyAbandoned.class);
 
     assertThat(test.replica.appliedIndex()).isEqualTo(3);

@@ -102,13 +102,10 @@ public final class TestTransaction {
     }
     AnalyzedStatement locking = cluster.analyze(sql);
     StatementCommand query = TestReplica.statement(locking.sql(), parameters);
-    return send(
-        () ->
-            note(
-                List.of(query),
-                provisional
-                    .statements()
-                    .stepLocking(query, locking.lock(), new RowChoice(List.of()))));
+    return send(() ->
+        note(
+            List.of(query),
+            provisional.statements().stepLocking(query, locking.lock(), new RowChoice(List.of()))));
   }
 
   public TestTransaction sendCommit() {
@@ -117,26 +114,24 @@ public final class TestTransaction {
 
   private TestTransaction sendCommit(SessionId session) {
     long sequence = cluster.nextSequence(session);
-    return send(
-        () -> {
-          provisional.commit(session, sequence, this::propose);
-          return null;
-        });
+    return send(() -> {
+      provisional.commit(session, sequence, this::propose);
+      return null;
+    });
   }
 
   /** Takes the steps that the transaction has taken elsewhere, and rolls back if one differs. */
   TestTransaction sendScript(List<TransactionCommand.Step> steps) {
-    return send(
-        () -> {
-          provisional.resume();
-          for (TransactionCommand.Step step : steps.subList(script.size(), steps.size())) {
-            take(step.statements());
-            if (!script.contains(step)) {
-              rollback();
-            }
-          }
-          return null;
-        });
+    return send(() -> {
+      provisional.resume();
+      for (TransactionCommand.Step step : steps.subList(script.size(), steps.size())) {
+        take(step.statements());
+        if (!script.contains(step)) {
+          rollback();
+        }
+      }
+      return null;
+    });
   }
 
   /** Begins a request. */

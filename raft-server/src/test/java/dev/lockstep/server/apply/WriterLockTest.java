@@ -41,11 +41,10 @@ final class WriterLockTest {
           }
         });
     Future<?> applied =
-        applying.submit(
-            () -> {
-              lock.lockForApply();
-              lock.unlock();
-            });
+        applying.submit(() -> {
+          lock.lockForApply();
+          lock.unlock();
+        });
 
     interrupted.await();
     lock.setRunning(null);
@@ -63,15 +62,14 @@ final class WriterLockTest {
     lock.unlock();
     Thread thread = applying.submit(Thread::currentThread).get();
     Future<?> other =
-        applying.submit(
-            () -> {
-              if (applies) {
-                lock.lockForApply();
-              } else {
-                lock.lockForSteps(null);
-              }
-              lock.unlock();
-            });
+        applying.submit(() -> {
+          if (applies) {
+            lock.lockForApply();
+          } else {
+            lock.lockForSteps(null);
+          }
+          lock.unlock();
+        });
     while (!other.isDone() && thread.getState() != Thread.State.TIMED_WAITING) {
       Thread.onSpinWait();
     }

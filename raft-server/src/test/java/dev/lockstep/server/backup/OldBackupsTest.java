@@ -59,14 +59,13 @@ final class OldBackupsTest {
       String base = ArchiveDirectory.baseName(3);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(names())
-                      .containsExactly(
-                          ArchiveSegment.storedName(2, 4),
-                          ArchiveSegment.storedName(4, 5),
-                          base,
-                          BackupManifest.nameFor(base)));
+          .untilAsserted(() ->
+              assertThat(names())
+                  .containsExactly(
+                      ArchiveSegment.storedName(2, 4),
+                      ArchiveSegment.storedName(4, 5),
+                      base,
+                      BackupManifest.nameFor(base)));
       assertThat(bases.failure()).isEmpty();
     }
     assertThat(work).isEmptyDirectory();

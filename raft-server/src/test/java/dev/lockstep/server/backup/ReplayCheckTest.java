@@ -122,12 +122,9 @@ final class ReplayCheckTest {
 
   private void replaceDigests(String node, Map<Long, Digest> digests) throws IOException {
     List<ArchiveSegment.Entry> entries = entriesOf(node);
-    entries.replaceAll(
-        entry ->
-            new ArchiveSegment.Entry(
-                entry.previous(),
-                entry.entry(),
-                digests.getOrDefault(entry.index(), entry.digest())));
+    entries.replaceAll(entry ->
+        new ArchiveSegment.Entry(
+            entry.previous(), entry.entry(), digests.getOrDefault(entry.index(), entry.digest())));
     try (ArchiveSegmentWriter writer =
         ArchiveSegmentWriter.create(placeOf(node), 0, "c1", "shop")) {
       writer.append(entries);

@@ -63,11 +63,10 @@ final class FoundingIT {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("status", address("n2"))
-                    .out()
-                    .contains("n1: this node was first started with other --members than n"));
+        .until(() ->
+            CommandRun.of("status", address("n2"))
+                .out()
+                .contains("n1: this node was first started with other --members than n"));
   }
 
   private void restart(String id) throws Exception {
@@ -98,11 +97,10 @@ final class FoundingIT {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("status", address("n3"))
-                    .out()
-                    .contains("no leader can be elected without n2: n3 has no data yet"));
+        .until(() ->
+            CommandRun.of("status", address("n3"))
+                .out()
+                .contains("no leader can be elected without n2: n3 has no data yet"));
     assertThat(nodes.values()).noneMatch(node -> node.status().leads());
 
     kill("n1");
@@ -123,8 +121,7 @@ final class FoundingIT {
                 false)));
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("member", "list", address("n1")).out().matches("(?s).*n3 +voter.*"));
+        .until(() ->
+            CommandRun.of("member", "list", address("n1")).out().matches("(?s).*n3 +voter.*"));
   }
 }

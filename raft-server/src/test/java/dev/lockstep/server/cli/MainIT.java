@@ -193,17 +193,16 @@ final class MainIT {
   private static CommandRun statusAnsweredBy(String text) throws Exception {
     try (ServerSocket stranger = listen(0)) {
       Thread answering =
-          new Thread(
-              () -> {
-                try (Socket client = stranger.accept()) {
-                  // Read the whole request, so that closing the socket does not reset the
-                  // connection.
-                  client.getInputStream().read(new byte[1_000]);
-                  client.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-                } catch (IOException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          new Thread(() -> {
+            try (Socket client = stranger.accept()) {
+              // Read the whole request, so that closing the socket does not reset the
+              // connection.
+              client.getInputStream().read(new byte[1_000]);
+              client.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+            } catch (IOException e) {
+              throw new IllegalStateException(e);
+            }
+          });
       answering.start();
       CommandRun run = status(stranger.getLocalPort());
       answering.join();

@@ -61,10 +61,9 @@ final class OneOutcomeIT {
     // Before that, writes without an end are not ended.
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                String.valueOf(Command.FORMAT_VERSION)
-                    .equals(node.status().values().get("format.agreed")));
+        .until(() ->
+            String.valueOf(Command.FORMAT_VERSION)
+                .equals(node.status().values().get("format.agreed")));
   }
 
   @AfterAll
@@ -152,11 +151,10 @@ final class OneOutcomeIT {
         Future<ServerMessage> told = reader.submit(() -> other.answerTo(78));
         await()
             .atMost(PATIENCE)
-            .until(
-                () -> {
-                  canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
-                  return told.isDone();
-                });
+            .until(() -> {
+              canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
+              return told.isDone();
+            });
 
         failed(told.get(), "57014");
         failed(client.answerTo(77), "57014");
@@ -173,11 +171,10 @@ final class OneOutcomeIT {
 
   private static boolean runsStatement(String threadName) {
     return Thread.getAllStackTraces().entrySet().stream()
-        .anyMatch(
-            thread ->
-                thread.getKey().getName().startsWith(threadName)
-                    && Arrays.stream(thread.getValue())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".StatementRunner")));
+        .anyMatch(thread ->
+            thread.getKey().getName().startsWith(threadName)
+                && Arrays.stream(thread.getValue())
+                    .anyMatch(frame -> frame.getClassName().endsWith(".StatementRunner")));
   }
 
   /** Nobody but transactions may write, and they do not come to the log before their turn. */
@@ -245,17 +242,16 @@ final class OneOutcomeIT {
       client.execute("DROP TABLE IF EXISTS race");
       client.execute("CREATE TABLE race(id INTEGER PRIMARY KEY)");
       Future<?> cancels =
-          threads.submit(
-              () -> {
-                Random random = new Random(1);
-                while (!stop.get()) {
-                  canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
-                  for (int i = random.nextInt(5_000); i > 0; i--) {
-                    Thread.onSpinWait();
-                  }
-                }
-                return null;
-              });
+          threads.submit(() -> {
+            Random random = new Random(1);
+            while (!stop.get()) {
+              canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
+              for (int i = random.nextInt(5_000); i > 0; i--) {
+                Thread.onSpinWait();
+              }
+            }
+            return null;
+          });
       List<Object> expected = new ArrayList<>();
       for (long id = 1; id <= times; id++) {
         boolean inTransaction = id % 2 == 0;
@@ -340,10 +336,9 @@ final class OneOutcomeIT {
   void aNamedLockIsNotToBeHadWithMoreThanEveryWriteMayTake() throws Exception {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                String.valueOf(Command.FORMAT_VERSION)
-                    .equals(node.status().values().get("format.agreed")));
+        .until(() ->
+            String.valueOf(Command.FORMAT_VERSION)
+                .equals(node.status().values().get("format.agreed")));
     try (ProtocolClient client = connect();
         ProtocolClient other = connect()) {
       failed(client.execute("SELECT lockstep_lock('job', 0), (" + SLOW + ")"), "54001");

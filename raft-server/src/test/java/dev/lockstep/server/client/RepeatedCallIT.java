@@ -62,10 +62,8 @@ final class RepeatedCallIT {
     String format = String.valueOf(Command.FORMAT_VERSION);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                node.status().leads()
-                    && format.equals(node.status().values().get("format.agreed")));
+        .until(() ->
+            node.status().leads() && format.equals(node.status().values().get("format.agreed")));
     for (String sql : List.of("ALTER DATABASE SET sql_mode = standard", SCHEMA)) {
       try (ProtocolClient client = connect()) {
         assertThat(client.execute(sql)).isInstanceOf(Executed.class);
@@ -129,11 +127,10 @@ final class RepeatedCallIT {
 
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
-                return !runsSteps();
-              });
+          .until(() -> {
+            canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
+            return !runsSteps();
+          });
 
       assertThat(List.of(client.answerTo(77), other.answerTo(78)))
           .allSatisfy(

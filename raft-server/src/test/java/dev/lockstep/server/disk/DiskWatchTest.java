@@ -23,16 +23,15 @@ final class DiskWatchTest {
 
   @Test
   void syncThatDoesNotEndIsAHungDiskWhateverOtherSyncsDo() throws IOException {
-    watch.sync(
-        () -> {
-          pass(DiskWatch.HUNG_MILLIS - TICK_MILLIS);
-          assertThat(watch.failure()).isEmpty();
-          syncFor(0);
-          pass(TICK_MILLIS);
-          assertThat(watch.failure()).isEqualTo("a sync in data takes 5 s");
-          assertThat(watch.isHung()).isTrue();
-          assertThat(watch.takesWrites()).isFalse();
-        });
+    watch.sync(() -> {
+      pass(DiskWatch.HUNG_MILLIS - TICK_MILLIS);
+      assertThat(watch.failure()).isEmpty();
+      syncFor(0);
+      pass(TICK_MILLIS);
+      assertThat(watch.failure()).isEqualTo("a sync in data takes 5 s");
+      assertThat(watch.isHung()).isTrue();
+      assertThat(watch.takesWrites()).isFalse();
+    });
   }
 
   @Test

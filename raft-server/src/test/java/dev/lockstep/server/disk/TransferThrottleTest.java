@@ -25,14 +25,13 @@ final class TransferThrottleTest {
     pace.pass(1_000_000);
     CountDownLatch released = new CountDownLatch(1);
     Thread waiting =
-        new Thread(
-            () -> {
-              try {
-                pace.pass(1);
-              } catch (IOException e) {
-                released.countDown();
-              }
-            });
+        new Thread(() -> {
+          try {
+            pace.pass(1);
+          } catch (IOException e) {
+            released.countDown();
+          }
+        });
     waiting.start();
     pace.end();
     released.await();

@@ -205,10 +205,9 @@ final class ProblemsTest {
   @Test
   void certificateIsAProblemFromTwoWeeksBeforeItsEnd() {
     Map.of("n1", 15, "n2", 13, "n3", -1)
-        .forEach(
-            (node, days) ->
-                shop.get(node)
-                    .put(MemberStatus.CERTIFICATE_END, "" + Duration.ofDays(days).toMillis()));
+        .forEach((node, days) ->
+            shop.get(node)
+                .put(MemberStatus.CERTIFICATE_END, "" + Duration.ofDays(days).toMillis()));
 
     assertThat(problems()).containsExactly("certificate-expired n3 ", "certificate-expiring n2 ");
   }

@@ -86,12 +86,10 @@ final class LockManagerPropertyTest {
         requests.keySet().stream().filter(each -> each.id() == blockerId).findAny().orElseThrow();
     List<Lock> asked = blocker.request == null ? List.of() : blocker.request.locks;
     assertThat(requests.get(owner).locks)
-        .anyMatch(
-            lock ->
-                blocker.locks.stream().anyMatch(lock::waitsFor)
-                    || asked.stream()
-                        .anyMatch(
-                            other ->
-                                lock.waitsFor(other) || blocker.request.holdsBack(lock, other)));
+        .anyMatch(lock ->
+            blocker.locks.stream().anyMatch(lock::waitsFor)
+                || asked.stream()
+                    .anyMatch(
+                        other -> lock.waitsFor(other) || blocker.request.holdsBack(lock, other)));
   }
 }

@@ -108,11 +108,10 @@ final class ProposalHoldTest {
             },
             "a write");
     Thread other =
-        new Thread(
-            () -> {
-              failing.keeps(1, proposal(1));
-              failing.keeps(1, proposal(2));
-            });
+        new Thread(() -> {
+          failing.keeps(1, proposal(1));
+          failing.keeps(1, proposal(2));
+        });
     other.start();
     other.join();
 

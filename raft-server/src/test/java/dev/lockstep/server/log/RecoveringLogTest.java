@@ -120,11 +120,10 @@ final class RecoveringLogTest {
     Offered ofHolder = new Offered(3);
     try (RecoveringLog log = RecoveringLog.open("shop", machine -> engine, new PickyMachine())) {
       Thread holder =
-          new Thread(
-              () -> {
-                log.hold("a write");
-                log.propose(1, ofHolder);
-              });
+          new Thread(() -> {
+            log.hold("a write");
+            log.propose(1, ofHolder);
+          });
       engine.beforeTaking =
           proposal -> {
             if (proposal.equals(slow)) {

@@ -85,10 +85,8 @@ final class HostedDatabasesIT {
       fill(node, "billing", 2);
       assertValue(node, "billing", 2);
       assertThat(old.config().dataDirectory()).doesNotExist();
-      assertThatThrownBy(
-              () ->
-                  AdminClient.open(
-                      old.config().login(), "127.0.0.1", node.clientPort(), "", 60_000))
+      assertThatThrownBy(() ->
+              AdminClient.open(old.config().login(), "127.0.0.1", node.clientPort(), "", 60_000))
           .hasMessageContaining("no database of that name and id");
     }
   }
@@ -204,16 +202,9 @@ final class HostedDatabasesIT {
   private static void fill(LockstepNode node, String database, int value) throws IOException {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                node.databases().first().latest().replica().format() == Command.FORMAT_VERSION
-                    && node.databases()
-                        .named(database)
-                        .orElseThrow()
-                        .latest()
-                        .log()
-                        .status()
-                        .leads());
+        .until(() ->
+            node.databases().first().latest().replica().format() == Command.FORMAT_VERSION
+                && node.databases().named(database).orElseThrow().latest().log().status().leads());
     try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), database)) {
       client.openSession();
       assertThat(client.execute("CREATE TABLE t (v INTEGER)")).isInstanceOf(Executed.class);
@@ -226,12 +217,11 @@ final class HostedDatabasesIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              try (ProtocolClient client = new ProtocolClient(node.clientPort())) {
-                client.hello(database);
-                assertThat(client.query("SELECT v FROM t")).containsExactly(List.of(value));
-              }
-            });
+        .untilAsserted(() -> {
+          try (ProtocolClient client = new ProtocolClient(node.clientPort())) {
+            client.hello(database);
+            assertThat(client.query("SELECT v FROM t")).containsExactly(List.of(value));
+          }
+        });
   }
 }

@@ -71,19 +71,18 @@ final class HostileClientIT {
   void nothingIsLeft() {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("connections", "0")
-                    .containsEntry("sockets", "0")
-                    .containsEntry("frames.heldBytes", "0")
-                    .containsEntry("requests.open", "0")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("writes.inFlightBytes", "0")
-                    .containsEntry("transactions", "0")
-                    .containsEntry("fault", "")
-                    .containsEntry("readers.inUse", "0")
-                    .containsEntry("cursors", "0"));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("connections", "0")
+                .containsEntry("sockets", "0")
+                .containsEntry("frames.heldBytes", "0")
+                .containsEntry("requests.open", "0")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("writes.inFlightBytes", "0")
+                .containsEntry("transactions", "0")
+                .containsEntry("fault", "")
+                .containsEntry("readers.inUse", "0")
+                .containsEntry("cursors", "0"));
   }
 
   static Stream<Arguments> strangers() {
@@ -292,14 +291,13 @@ final class HostileClientIT {
       clients.remove(0).close();
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                try (ProtocolClient again = new ProtocolClient(node.clientPort())) {
-                  return again.ask(ProtocolClient.helloOf(TestNodes.DATABASE)) instanceof Welcome;
-                } catch (EOFException refused) {
-                  return false;
-                }
-              });
+          .until(() -> {
+            try (ProtocolClient again = new ProtocolClient(node.clientPort())) {
+              return again.ask(ProtocolClient.helloOf(TestNodes.DATABASE)) instanceof Welcome;
+            } catch (EOFException refused) {
+              return false;
+            }
+          });
     } finally {
       for (ProtocolClient client : clients) {
         client.close();
@@ -317,17 +315,16 @@ final class HostileClientIT {
           encoded(
               client.call("SELECT hex(zeroblob(100_000)) /* " + "x".repeat(8_000) + " */").build());
       Thread sender =
-          new Thread(
-              () -> {
-                try {
-                  while (sent.get() < requests) {
-                    client.sendBytes(query);
-                    sent.incrementAndGet();
-                  }
-                } catch (IOException closed) {
-                  // Expected: the test closes the connection before all requests are sent.
-                }
-              });
+          new Thread(() -> {
+            try {
+              while (sent.get() < requests) {
+                client.sendBytes(query);
+                sent.incrementAndGet();
+              }
+            } catch (IOException closed) {
+              // Expected: the test closes the connection before all requests are sent.
+            }
+          });
       sender.start();
 
       AtomicInteger before = new AtomicInteger();
@@ -362,14 +359,13 @@ final class HostileClientIT {
             client.call("INSERT INTO flood VALUES (?)", (long) i).sequence(sequence + i).build());
       }
       Thread sender =
-          new Thread(
-              () -> {
-                try {
-                  client.sendBytes(all.toByteArray());
-                } catch (IOException closed) {
-                  // The test has closed the connection before everything was sent.
-                }
-              });
+          new Thread(() -> {
+            try {
+              client.sendBytes(all.toByteArray());
+            } catch (IOException closed) {
+              // The test has closed the connection before everything was sent.
+            }
+          });
       sender.start();
       int inFlightMax = 0;
       try (ProtocolClient good = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {

@@ -58,10 +58,9 @@ final class IdleConnectionsIT {
       }
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(node.status().values())
-                      .containsEntry("connections", String.valueOf(CONNECTIONS + 1)));
+          .untilAsserted(() ->
+              assertThat(node.status().values())
+                  .containsEntry("connections", String.valueOf(CONNECTIONS + 1)));
       long millis = (System.nanoTime() - begun) / 1_000_000;
       long bytesEach = (usedHeap() - heapBefore) / CONNECTIONS;
       int threadsMore = Thread.activeCount() - threadsBefore;

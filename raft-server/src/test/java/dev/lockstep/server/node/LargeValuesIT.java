@@ -38,11 +38,10 @@ final class LargeValuesIT {
     node = LockstepNode.start(config);
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("role", "LEADER")
-                    .containsEntry("format.agreed", String.valueOf(format)));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("role", "LEADER")
+                .containsEntry("format.agreed", String.valueOf(format)));
     client = ProtocolClient.connect(port, TestNodes.DATABASE);
     await().atMost(PATIENCE).ignoreExceptions().untilAsserted(client::openSession);
     assertThat(client.execute("CREATE TABLE large(id INTEGER PRIMARY KEY, v)"))

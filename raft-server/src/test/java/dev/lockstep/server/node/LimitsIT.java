@@ -116,12 +116,11 @@ final class LimitsIT {
       }
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                ServerMessage answer = other.ask(other.call("SELECT zeroblob(100000)").build());
-                assertRefused(answer, "53200", "too many large results");
-                assertThat(((Failure) answer).kind()).isEqualTo(FailureKind.BUSY);
-              });
+          .untilAsserted(() -> {
+            ServerMessage answer = other.ask(other.call("SELECT zeroblob(100000)").build());
+            assertRefused(answer, "53200", "too many large results");
+            assertThat(((Failure) answer).kind()).isEqualTo(FailureKind.BUSY);
+          });
       assertThat(other.query("SELECT 1")).hasToString("[[1]]");
       assertRefused(other.inTransaction(1, "SELECT 1"), "53200", "too many results");
       for (int i = 1; i <= requests; i++) {

@@ -92,10 +92,9 @@ final class LostCopyIT {
         .extracting(copy -> copy.note().retention())
         .containsOnly(Retention.EXPENDABLE);
     assertThat(aside())
-        .anySatisfy(
-            copy ->
-                assertThat(copy.directory().resolve("log/entries/000000000001.segment"))
-                    .hasBinaryContent(damaged));
+        .anySatisfy(copy ->
+            assertThat(copy.directory().resolve("log/entries/000000000001.segment"))
+                .hasBinaryContent(damaged));
   }
 
   @Test
@@ -164,19 +163,18 @@ final class LostCopyIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .until(
-            () -> {
-              if (copy(1, FIRST).members().others().size() == 1) {
-                return true;
-              }
-              ClusterMember removed = new ClusterMember("n3", "", 0, 0, Role.VOTER, "");
-              copy(awaitLeader(FIRST), FIRST)
-                  .latest()
-                  .served()
-                  .membership()
-                  .change(new ChangeMember("", Change.REMOVE, removed, false));
-              return false;
-            });
+        .until(() -> {
+          if (copy(1, FIRST).members().others().size() == 1) {
+            return true;
+          }
+          ClusterMember removed = new ClusterMember("n3", "", 0, 0, Role.VOTER, "");
+          copy(awaitLeader(FIRST), FIRST)
+              .latest()
+              .served()
+              .membership()
+              .change(new ChangeMember("", Change.REMOVE, removed, false));
+          return false;
+        });
     Files.delete(vote);
     new FileOperations().deleteTree(furtherCopy);
 
@@ -184,11 +182,10 @@ final class LostCopyIT {
 
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(report().waits().values())
-                    .anyMatch(why -> why.contains("was removed from cluster"))
-                    .anyMatch(why -> why.contains("may no longer be a member")));
+        .untilAsserted(() ->
+            assertThat(report().waits().values())
+                .anyMatch(why -> why.contains("was removed from cluster"))
+                .anyMatch(why -> why.contains("may no longer be a member")));
     assertThat(incarnation(FIRST)).isEqualTo(first);
     assertThat(furtherCopy).doesNotExist();
   }
@@ -214,11 +211,10 @@ final class LostCopyIT {
         .matches(said -> !(said instanceof Failure failure) || failure.sqlState().equals("40003"));
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                nodes.keySet().stream()
-                    .map(node -> copy(node, FIRST).latest().replica().databases().named(FURTHER))
-                    .allMatch(entry -> entry.filter(DatabaseEntry::admitsClients).isPresent()));
+        .until(() ->
+            nodes.keySet().stream()
+                .map(node -> copy(node, FIRST).latest().replica().databases().named(FURTHER))
+                .allMatch(entry -> entry.filter(DatabaseEntry::admitsClients).isPresent()));
     for (String database : List.of(FIRST, FURTHER)) {
       execute(database, "CREATE TABLE t (v TEXT)");
       execute(database, "INSERT INTO t VALUES ('" + VALUE + "')");
@@ -246,9 +242,8 @@ final class LostCopyIT {
             () ->
                 nodes.keySet().stream()
                     .filter(node -> copy(node, database).latest().log().status().leads())
-                    .filter(
-                        node ->
-                            copy(node, FIRST).latest().replica().format() == Command.FORMAT_VERSION)
+                    .filter(node ->
+                        copy(node, FIRST).latest().replica().format() == Command.FORMAT_VERSION)
                     .findAny()
                     .orElseThrow(),
             node -> true);
@@ -301,13 +296,12 @@ final class LostCopyIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(incarnation(database)).isNotEqualTo(formerIncarnation);
-              assertThat(copy(3, database).members().isNewcomer()).isFalse();
-              assertThat(status(awaitLeader(database), database).get("members.voters").split(","))
-                  .containsExactlyInAnyOrder("n1", "n2", "n3");
-            });
+        .untilAsserted(() -> {
+          assertThat(incarnation(database)).isNotEqualTo(formerIncarnation);
+          assertThat(copy(3, database).members().isNewcomer()).isFalse();
+          assertThat(status(awaitLeader(database), database).get("members.voters").split(","))
+              .containsExactlyInAnyOrder("n1", "n2", "n3");
+        });
     awaitValue(database);
   }
 
@@ -315,12 +309,11 @@ final class LostCopyIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              try (ProtocolClient client = new ProtocolClient(nodes.get(3).clientPort())) {
-                client.hello(database);
-                assertThat(client.query("SELECT v FROM t")).containsExactly(List.of(VALUE));
-              }
-            });
+        .untilAsserted(() -> {
+          try (ProtocolClient client = new ProtocolClient(nodes.get(3).clientPort())) {
+            client.hello(database);
+            assertThat(client.query("SELECT v FROM t")).containsExactly(List.of(VALUE));
+          }
+        });
   }
 }

@@ -72,13 +72,12 @@ final class NamedLockIT {
     }
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("requests.open", "0")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("writes.inFlightBytes", "0")
-                    .containsEntry("locks.waiting", "0"));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("requests.open", "0")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("writes.inFlightBytes", "0")
+                .containsEntry("locks.waiting", "0"));
     try (ProtocolClient cleaner = open()) {
       for (ProtocolClient client : List.of(ann, bob, eve)) {
         cleaner.ask(new CloseSession(client.session()));
@@ -104,10 +103,9 @@ final class NamedLockIT {
   private static void awaitWaiting(int count) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("locks.waiting", String.valueOf(count)));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("locks.waiting", String.valueOf(count)));
   }
 
   private static void waitFor(ProtocolClient client, String sql) throws IOException {

@@ -33,24 +33,22 @@ final class OlderVersionIT {
     try (LockstepNode leader = LockstepNode.start(first)) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  leader
-                      .status()
-                      .values()
-                      .get("format.agreed")
-                      .equals(String.valueOf(Command.FORMAT_VERSION)));
+          .until(() ->
+              leader
+                  .status()
+                  .values()
+                  .get("format.agreed")
+                  .equals(String.valueOf(Command.FORMAT_VERSION)));
       Origin joining = new Origin(founder.clusterId(), true, false, false, List.of());
       try (LockstepNode refused = LockstepNode.start(older.withOrigin(joining))) {
         await()
             .atMost(PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(refused.status().values().get("members.trouble"))
-                        .contains("n2 runs Lockstep ")
-                        .contains(
-                            ", which reads up to format 1, and the cluster has agreed on format 6:"
-                                + " start it with the version of the other nodes"));
+            .untilAsserted(() ->
+                assertThat(refused.status().values().get("members.trouble"))
+                    .contains("n2 runs Lockstep ")
+                    .contains(
+                        ", which reads up to format 1, and the cluster has agreed on format 6:"
+                            + " start it with the version of the other nodes"));
       }
       assertThat(leader.status().values().get("format.waitsFor")).isEmpty();
     }

@@ -81,14 +81,13 @@ final class ResumedTransactionIT {
     second.close();
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("requests.open", "0")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("readers.inUse", "0")
-                    .containsEntry("cursors", "0")
-                    .containsEntry("transactions", "0"));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("requests.open", "0")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("readers.inUse", "0")
+                .containsEntry("cursors", "0")
+                .containsEntry("transactions", "0"));
   }
 
   /** Takes a step on the first connection, and keeps it. */

@@ -212,18 +212,17 @@ final class ShortMemoryIT {
   private void assertNothingIsTaken() throws IOException {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(status())
-                    .containsEntry("role", "LEADER")
-                    .containsEntry("term", term)
-                    .containsEntry("fault", "")
-                    .containsEntry("requests.open", "1")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("frames.heldBytes", "0")
-                    .containsEntry("results.heldBytes", "0")
-                    .containsEntry("transactions", "0")
-                    .containsEntry("transactions.heldBytes", "0"));
+        .untilAsserted(() ->
+            assertThat(status())
+                .containsEntry("role", "LEADER")
+                .containsEntry("term", term)
+                .containsEntry("fault", "")
+                .containsEntry("requests.open", "1")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("frames.heldBytes", "0")
+                .containsEntry("results.heldBytes", "0")
+                .containsEntry("transactions", "0")
+                .containsEntry("transactions.heldBytes", "0"));
     assertThat(Files.readString(directory.resolve("log"))).doesNotContain("OutOfMemoryError");
   }
 

@@ -64,16 +64,15 @@ final class SingleNodeIT {
     client.close();
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(node.status().values())
-                    .containsEntry("connections", "0")
-                    .containsEntry("requests.open", "0")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("writes.inFlightBytes", "0")
-                    .containsEntry("readers.inUse", "0")
-                    .containsEntry("cursors", "0")
-                    .containsEntry("transactions", "0"));
+        .untilAsserted(() ->
+            assertThat(node.status().values())
+                .containsEntry("connections", "0")
+                .containsEntry("requests.open", "0")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("writes.inFlightBytes", "0")
+                .containsEntry("readers.inUse", "0")
+                .containsEntry("cursors", "0")
+                .containsEntry("transactions", "0"));
   }
 
   private static Executed ok(ServerMessage answer) {

@@ -31,10 +31,9 @@ public final class TestNodes {
               "n" + (i + 1), "127.0.0.1", ports.get(2 * i), ports.get(2 * i + 1)));
     }
     return members.stream()
-        .map(
-            member ->
-                new NodeConfig(CLUSTER, member.id(), members, data.resolve(member.id()))
-                    .withDatabase(DATABASE))
+        .map(member ->
+            new NodeConfig(CLUSTER, member.id(), members, data.resolve(member.id()))
+                .withDatabase(DATABASE))
         .toList();
   }
 }

@@ -260,13 +260,12 @@ final class CopyPlacementTest {
   private NodeReport report(String node) {
     Map<String, CopyReport> copies = new HashMap<>();
     Map<String, Footprint> footprints = new HashMap<>();
-    voters.forEach(
-        (id, nodes) -> {
-          if (nodes.contains(node) || joining.contains(node)) {
-            copies.put(id, copy(id, node, nodes));
-            footprints.put(id, Footprint.of(50 * MIB, 40 * MIB, 20 * MIB));
-          }
-        });
+    voters.forEach((id, nodes) -> {
+      if (nodes.contains(node) || joining.contains(node)) {
+        copies.put(id, copy(id, node, nodes));
+        footprints.put(id, Footprint.of(50 * MIB, 40 * MIB, 20 * MIB));
+      }
+    });
     Map<String, String> status = new HashMap<>(Map.of("node", node));
     new NodeReport(node, "", copies, Map.of(), Set.of())
         .withFootprints(footprints)

@@ -68,12 +68,11 @@ final class PlacementSimulationPropertyTest {
         IntStream.range(0, 100).forEach(each -> step());
       }
       assertThat(isAtRest()).as("%s is reached by %s", catalog().live(), world.survey()).isTrue();
-      world.groups.forEach(
-          (id, group) -> {
-            if (group.acknowledged > 0) {
-              assertThat(catalog().withId(id).orElseThrow().problem()).isEmpty();
-            }
-          });
+      world.groups.forEach((id, group) -> {
+        if (group.acknowledged > 0) {
+          assertThat(catalog().withId(id).orElseThrow().problem()).isEmpty();
+        }
+      });
     }
 
     private boolean isAtRest() {

@@ -140,42 +140,39 @@ final class SimulatedGroups {
 
   NodeReport report(Node node) {
     Map<String, CopyReport> copies = new TreeMap<>();
-    node.copies.forEach(
-        (id, copy) -> {
-          Group group = groups.get(id);
-          boolean leads = node.id.equals(group.leader) && isIntact(id, node.id);
-          Set<Flag> flags =
-              Stream.of(Flag.values())
-                  .filter(
-                      flag ->
-                          switch (flag) {
-                            case ADMITTED -> copy.admitted;
-                            case JOINING -> copy.knownVersion == 0;
-                            case HEALTHY -> group.leader != null && isIntact(id, node.id);
-                            case LEADS -> leads;
-                            case SETTLED ->
-                                leads
-                                    && group.leaving == null
-                                    && group.voters.equals(group.members.keySet());
-                            case BUSY -> false;
-                          })
-                  .collect(Collectors.toSet());
-          Set<String> voters = leads ? Set.copyOf(without(group.voters, group.leaving)) : Set.of();
-          copies.put(
+    node.copies.forEach((id, copy) -> {
+      Group group = groups.get(id);
+      boolean leads = node.id.equals(group.leader) && isIntact(id, node.id);
+      Set<Flag> flags =
+          Stream.of(Flag.values())
+              .filter(flag ->
+                  switch (flag) {
+                    case ADMITTED -> copy.admitted;
+                    case JOINING -> copy.knownVersion == 0;
+                    case HEALTHY -> group.leader != null && isIntact(id, node.id);
+                    case LEADS -> leads;
+                    case SETTLED ->
+                        leads
+                            && group.leaving == null
+                            && group.voters.equals(group.members.keySet());
+                    case BUSY -> false;
+                  })
+              .collect(Collectors.toSet());
+      Set<String> voters = leads ? Set.copyOf(without(group.voters, group.leaving)) : Set.of();
+      copies.put(
+          id,
+          new CopyReport(
+              node.id,
               id,
-              new CopyReport(
-                  node.id,
-                  id,
-                  group.name,
-                  copy.incarnation,
-                  flags,
-                  new CopyReport.Group(
-                      id, group.term, copy.knownVersion, copy.knownMembers, voters),
-                  copy.rows,
-                  0,
-                  0,
-                  0));
-        });
+              group.name,
+              copy.incarnation,
+              flags,
+              new CopyReport.Group(id, group.term, copy.knownVersion, copy.knownMembers, voters),
+              copy.rows,
+              0,
+              0,
+              0));
+    });
     return new NodeReport(node.id, node.start, copies, Map.of(), Set.of());
   }
 

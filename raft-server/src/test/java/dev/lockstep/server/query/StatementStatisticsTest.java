@@ -56,10 +56,8 @@ final class StatementStatisticsTest {
   /** Calls, errors, rows, total and greatest time, by text. */
   private Map<String, List<Object>> read() throws SQLException {
     Map<String, List<Object>> rows = new TreeMap<>();
-    statistics.read(
-        values ->
-            rows.put(
-                String.valueOf(values[0]), new ArrayList<>(Arrays.asList(values).subList(1, 6))));
+    statistics.read(values ->
+        rows.put(String.valueOf(values[0]), new ArrayList<>(Arrays.asList(values).subList(1, 6))));
     return rows;
   }
 
@@ -161,19 +159,18 @@ final class StatementStatisticsTest {
     for (int t = 0; t < threads; t++) {
       int number = t;
       Thread thread =
-          new Thread(
-              () -> {
-                try {
-                  start.await();
-                } catch (InterruptedException e) {
-                  Thread.currentThread().interrupt();
-                  return;
-                }
-                for (int i = 0; i < each; i++) {
-                  String column = i % 2 == 0 ? "x" : "c" + (number * each + i) % 5_000;
-                  statistics.executed(execute("SELECT " + column), ONE_ROW, 1);
-                }
-              });
+          new Thread(() -> {
+            try {
+              start.await();
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+              return;
+            }
+            for (int i = 0; i < each; i++) {
+              String column = i % 2 == 0 ? "x" : "c" + (number * each + i) % 5_000;
+              statistics.executed(execute("SELECT " + column), ONE_ROW, 1);
+            }
+          });
       thread.start();
       all.add(thread);
     }

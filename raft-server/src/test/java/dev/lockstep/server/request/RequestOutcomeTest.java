@@ -211,29 +211,27 @@ final class RequestOutcomeTest {
       CyclicBarrier together = new CyclicBarrier(3);
       List<Future<?>> parties = new ArrayList<>();
       parties.add(
-          threads.submit(
-              () -> {
-                for (Life life : lives) {
-                  List<Runnable> steps = kind.steps(life);
-                  together.await();
-                  steps.forEach(Runnable::run);
-                }
-                return null;
-              }));
+          threads.submit(() -> {
+            for (Life life : lives) {
+              List<Runnable> steps = kind.steps(life);
+              together.await();
+              steps.forEach(Runnable::run);
+            }
+            return null;
+          }));
       for (Failure why : List.of(CANCELLED, TIMED_OUT)) {
         Random random = new Random(seed + parties.size());
         parties.add(
-            threads.submit(
-                () -> {
-                  for (Life life : lives) {
-                    together.await();
-                    for (int i = random.nextInt(300); i > 0; i--) {
-                      Thread.onSpinWait();
-                    }
-                    life.outcome.end(why);
-                  }
-                  return null;
-                }));
+            threads.submit(() -> {
+              for (Life life : lives) {
+                together.await();
+                for (int i = random.nextInt(300); i > 0; i--) {
+                  Thread.onSpinWait();
+                }
+                life.outcome.end(why);
+              }
+              return null;
+            }));
       }
       for (Future<?> party : parties) {
         party.get();

@@ -33,11 +33,10 @@ final class RequestTest {
   void endWakesTheCallAndLeavesTheAnswerToIt() {
     CompletableFuture<String> event = new CompletableFuture<>();
     request.start();
-    CompletableFuture.runAsync(
-        () -> {
-          await().forever().until(() -> event.getNumberOfDependents() > 0);
-          request.outcome().end(CANCELLED);
-        });
+    CompletableFuture.runAsync(() -> {
+      await().forever().until(() -> event.getNumberOfDependents() > 0);
+      request.outcome().end(CANCELLED);
+    });
 
     assertThatThrownBy(() -> request.await(event)).hasMessage("cancelled");
 

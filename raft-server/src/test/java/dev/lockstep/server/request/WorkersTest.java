@@ -61,12 +61,11 @@ class WorkersTest {
     CountDownLatch done = new CountDownLatch(100);
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     for (int i = 0; i < 100; i++) {
-      oneQuick.execute(
-          () -> {
-            threads.add(Thread.currentThread());
-            awaitUninterruptibly(queued);
-            done.countDown();
-          });
+      oneQuick.execute(() -> {
+        threads.add(Thread.currentThread());
+        awaitUninterruptibly(queued);
+        done.countDown();
+      });
     }
     assertThat(oneQuick.hasBacklog()).isTrue();
 
@@ -81,11 +80,10 @@ class WorkersTest {
   void taskThatTurnsOutSlowIsPassedThoughNoOtherComes() throws Exception {
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch passed = new CountDownLatch(1);
-    oneQuick.execute(
-        () -> {
-          began.countDown();
-          awaitUninterruptibly(passed);
-        });
+    oneQuick.execute(() -> {
+      began.countDown();
+      awaitUninterruptibly(passed);
+    });
     began.await();
     oneQuick.execute(passed::countDown);
     assertThat(oneQuick.queued()).isOne();
@@ -100,11 +98,10 @@ class WorkersTest {
     CountDownLatch queued = new CountDownLatch(1);
     CountDownLatch both = new CountDownLatch(2);
     timer.shutdownNow();
-    oneQuick.execute(
-        () -> {
-          awaitUninterruptibly(queued);
-          nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
-        });
+    oneQuick.execute(() -> {
+      awaitUninterruptibly(queued);
+      nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
+    });
     oneQuick.execute(() -> meet(both));
     oneQuick.execute(() -> meet(both));
 
@@ -129,11 +126,10 @@ class WorkersTest {
   void noMoreWaitThanTheQueueHolds() throws Exception {
     CountDownLatch began = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);
-    workers.execute(
-        () -> {
-          began.countDown();
-          awaitUninterruptibly(end);
-        });
+    workers.execute(() -> {
+      began.countDown();
+      awaitUninterruptibly(end);
+    });
     began.await();
     for (int i = 0; i < QUEUE_MAX; i++) {
       assertThat(workers.execute(() -> {})).isTrue();

@@ -65,13 +65,11 @@ final class StateDirectoryTest {
   @Test
   void failedInstallLeavesTheStateAsItWas() throws IOException {
     StateDirectory state = StateDirectory.open(directory, new FileOperations(), text("one"));
-    assertThatThrownBy(
-            () ->
-                state.install(
-                    target -> {
-                      Files.writeString(target, "half");
-                      throw new IOException("no room");
-                    }))
+    assertThatThrownBy(() ->
+            state.install(target -> {
+              Files.writeString(target, "half");
+              throw new IOException("no room");
+            }))
         .hasMessage("no room");
     assertThat(state.file()).hasContent("one");
     state.install(text("two"));

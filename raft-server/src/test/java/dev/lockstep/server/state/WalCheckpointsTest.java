@@ -96,12 +96,11 @@ final class WalCheckpointsTest {
       await()
           .pollInSameThread()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                writes.execute("INSERT INTO t VALUES (1)");
-                checkpoints.committed(state);
-                return checkpoints.gaps().count() > 0;
-              });
+          .until(() -> {
+            writes.execute("INSERT INTO t VALUES (1)");
+            checkpoints.committed(state);
+            return checkpoints.gaps().count() > 0;
+          });
     }
   }
 }

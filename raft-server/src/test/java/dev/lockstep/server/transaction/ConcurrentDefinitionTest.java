@@ -67,28 +67,27 @@ final class ConcurrentDefinitionTest extends TransactionFixture {
         "40001",
         () ->
             transaction
-                .send(
-                    () -> {
-                      try {
-                        return transaction
-                            .provisional
-                            .statements()
-                            .inOwnState(
-                                List.of(),
-                                () -> {
-                                  cluster
-                                      .leader
-                                      .replica
-                                      .access()
-                                      .connection()
-                                      .writer()
-                                      .prepare("SELECT gone FROM job");
-                                  return null;
-                                });
-                      } catch (Interrupted e) {
-                        throw new AssertionError(e);
-                      }
-                    })
+                .send(() -> {
+                  try {
+                    return transaction
+                        .provisional
+                        .statements()
+                        .inOwnState(
+                            List.of(),
+                            () -> {
+                              cluster
+                                  .leader
+                                  .replica
+                                  .access()
+                                  .connection()
+                                  .writer()
+                                  .prepare("SELECT gone FROM job");
+                              return null;
+                            });
+                  } catch (Interrupted e) {
+                    throw new AssertionError(e);
+                  }
+                })
                 .answer());
 
     commit(begin(bob, "UPDATE job SET tries = 1"));

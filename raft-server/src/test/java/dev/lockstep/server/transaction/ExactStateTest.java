@@ -68,11 +68,10 @@ final class ExactStateTest extends TransactionFixture {
     cluster.registry().context().rangesForTests = cluster.leader.parts.analyzer.ranges("SELECT 1");
     TestTransaction transaction = cluster.begin(alice);
     transaction
-        .send(
-            () -> {
-              transaction.provisional.statements().expect(RECURSIVE);
-              return transaction.take(List.of(TestReplica.statement(COUNT)));
-            })
+        .send(() -> {
+          transaction.provisional.statements().expect(RECURSIVE);
+          return transaction.take(List.of(TestReplica.statement(COUNT)));
+        })
         .answer();
     given("UPDATE bound SET n = 0");
 

@@ -96,11 +96,10 @@ final class LeaderStepsTest {
   void aWriteThatTheHoldWaitsForIsNoticed() {
     cluster
         .registry()
-        .useHolds(
-            (session, sql, wanted, poll) -> {
-              cluster.execute(other, "INSERT INTO note VALUES (1)");
-              return new Hold(Ends.NEVER);
-            });
+        .useHolds((session, sql, wanted, poll) -> {
+          cluster.execute(other, "INSERT INTO note VALUES (1)");
+          return new Hold(Ends.NEVER);
+        });
 
     assertCommitFails();
   }

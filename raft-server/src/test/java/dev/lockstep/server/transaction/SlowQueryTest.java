@@ -58,11 +58,10 @@ final class SlowQueryTest extends TransactionFixture {
     List<String> holders = new ArrayList<>();
     cluster
         .registry()
-        .useHolds(
-            (session, sql, wanted, poll) -> {
-              holders.add(sql);
-              return null;
-            });
+        .useHolds((session, sql, wanted, poll) -> {
+          holders.add(sql);
+          return null;
+        });
     TestTransaction retry = follow(first, SLOW_READ);
     assertThat(holders).containsExactly(SLOW_READ);
     cluster.registry().useHolds(null);

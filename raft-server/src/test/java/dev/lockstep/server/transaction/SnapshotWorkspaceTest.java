@@ -162,16 +162,15 @@ final class SnapshotWorkspaceTest extends TransactionFixture {
     TestTransaction reader = begin(alice);
     List<StatementCommand> query = List.of(TestReplica.statement(balance(1)));
     for (int i = 0; i < 2; i++) {
-      reader.send(
-          () -> {
-            reader.provisional.refresh(
-                query,
-                () -> {
-                  given(TRANSFER);
-                  return true;
-                });
-            return reader.take(query);
-          });
+      reader.send(() -> {
+        reader.provisional.refresh(
+            query,
+            () -> {
+              given(TRANSFER);
+              return true;
+            });
+        return reader.take(query);
+      });
       assertThat(rowsOf(reader.answer())).containsExactly("30");
     }
     assertThat(stored(balance(1))).containsExactly("30");
@@ -180,13 +179,8 @@ final class SnapshotWorkspaceTest extends TransactionFixture {
   @Test
   void queryWithoutAReadIndexMustHoldAtTheCommit() throws Exception {
     TestTransaction reader = begin(alice);
-    reader.send(
-        () ->
-            reader
-                .provisional
-                .statements()
-                .step(List.of(TestReplica.statement(balance(1))))
-                .result());
+    reader.send(() ->
+        reader.provisional.statements().step(List.of(TestReplica.statement(balance(1)))).result());
     given(TRANSFER);
 
     assertThat(reader.provisional.commitsAtOnce()).isFalse();

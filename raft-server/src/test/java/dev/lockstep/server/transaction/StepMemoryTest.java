@@ -205,12 +205,11 @@ final class StepMemoryTest {
     access.lock().lock();
     try {
       ((SQLiteConnection) access.connection().writer().connection())
-          .addUpdateListener(
-              (type, database, table, row) -> {
-                if (table.equals("t")) {
-                  throw new OutOfMemoryError("for a test");
-                }
-              });
+          .addUpdateListener((type, database, table, row) -> {
+            if (table.equals("t")) {
+              throw new OutOfMemoryError("for a test");
+            }
+          });
     } finally {
       access.lock().unlock();
     }
@@ -223,12 +222,11 @@ final class StepMemoryTest {
   private void assertStepWithoutMemoryLeavesNothing(TestTransaction transaction) throws Exception {
     StatementCall call = new StatementCall(INSERT, new RowsWithoutMemory());
     transaction.provisional.beginRequest();
-    assertThatThrownBy(
-            () ->
-                transaction
-                    .provisional
-                    .statements()
-                    .step(List.of(new StatementCommand(call, Kind.CHANGE))))
+    assertThatThrownBy(() ->
+            transaction
+                .provisional
+                .statements()
+                .step(List.of(new StatementCommand(call, Kind.CHANGE))))
         .isInstanceOfSatisfying(
             TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
     transaction.provisional.endRequest();

@@ -97,25 +97,24 @@ final class WriteTrialTest {
   private static Waiter propose(LeaderAndFollower cluster, WriteTrial trial)
       throws TransactionLostException {
     Waiter[] proposal = new Waiter[1];
-    trial.propose(
-        entry -> {
-          proposal[0] =
-              new Waiter(entry) {
-                @Override
-                public void applied(long index, CommandResult result) {
-                  trial.ended();
-                  super.applied(index, result);
-                }
+    trial.propose(entry -> {
+      proposal[0] =
+          new Waiter(entry) {
+            @Override
+            public void applied(long index, CommandResult result) {
+              trial.ended();
+              super.applied(index, result);
+            }
 
-                @Override
-                public void failed(LogFailure failure) {
-                  trial.ended();
-                  super.failed(failure);
-                }
-              };
-          cluster.propose(proposal[0]);
-          return true;
-        });
+            @Override
+            public void failed(LogFailure failure) {
+              trial.ended();
+              super.failed(failure);
+            }
+          };
+      cluster.propose(proposal[0]);
+      return true;
+    });
     return proposal[0];
   }
 

@@ -100,12 +100,10 @@ public final class Binder {
     QueryBinder queries = queriesOf(statement, views, new Tables(catalog, keys));
     StoredCallBinder calls = queries.expressions().admitStoredCalls();
     List<Relation.Column> columns = new ArrayList<>();
-    variables.forEach(
-        (name, type) -> {
-          SqlType held =
-              type.has(SqlType.Trait.KEY) ? keys.guess() : StoredCallBinder.asValue(type);
-          columns.add(new Relation.Column(name, held));
-        });
+    variables.forEach((name, type) -> {
+      SqlType held = type.has(SqlType.Trait.KEY) ? keys.guess() : StoredCallBinder.asValue(type);
+      columns.add(new Relation.Column(name, held));
+    });
     Scope outer = new Scope(null);
     outer.add(new Source(null, new Relation(columns, true)), List.of());
     statement(statement.tree().explained(), queries, new Scope(outer));

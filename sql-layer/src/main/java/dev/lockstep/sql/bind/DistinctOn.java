@@ -76,12 +76,10 @@ record DistinctOn(QueryBinder queries, Select select, Results results, Scope sco
     BoundJoin.Inlined sets = select.from().sets();
     if (sets != null
         && select.distinctOn().stream()
-            .noneMatch(
-                key ->
-                    key.contains(
-                        part ->
-                            part.meaning() instanceof Reference name
-                                && name.source().isNamed(sets.alias())))) {
+            .noneMatch(key ->
+                key.contains(part ->
+                    part.meaning() instanceof Reference name
+                        && name.source().isNamed(sets.alias())))) {
       // PostgreSQL may compute such a set after DISTINCT ON, and then keeps all its rows.
       throw Refusal.unsupported(
           "a function that returns rows cannot follow DISTINCT ON; call it in FROM or in an outer"

@@ -164,10 +164,9 @@ final class EarlierRows extends TreeWalker<RuntimeException> {
 
   private boolean cascadesToItself() throws SQLException {
     return catalog().referencesTo(table.name()).stream()
-        .anyMatch(
-            key ->
-                SqlNames.same(key.child(), table.name())
-                    && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
+        .anyMatch(key ->
+            SqlNames.same(key.child(), table.name())
+                && !List.of("NO ACTION", "RESTRICT").contains(key.onDelete()));
   }
 
   /** Puts a result under a common table that has the table's name and other rows. */

@@ -255,11 +255,10 @@ final class MentionRecorder {
         star.span().in(words.sql()).endsWith("*")
             && scope.isComplete(star.qualifier())
             && select.from().stream()
-                .allMatch(
-                    join ->
-                        !(join.source() instanceof QueryTree.Nested)
-                            && !join.natural()
-                            && join.using().isEmpty());
+                .allMatch(join ->
+                    !(join.source() instanceof QueryTree.Nested)
+                        && !join.natural()
+                        && join.using().isEmpty());
     for (Bound value : item.values()) {
       Reference column = (Reference) value.meaning();
       add(column.source(), column.column(), star.span(), Way.STAR);

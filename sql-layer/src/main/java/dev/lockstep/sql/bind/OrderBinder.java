@@ -127,10 +127,8 @@ record OrderBinder(
   private Scope scopeOf(Expression key) {
     for (Scope scope : scopes) {
       if (scopes.size() == 1
-          || !key.contains(
-              part ->
-                  part.form() == Form.COLUMN
-                      && scope.resolve(part.qualifier(), part.name()) == null)) {
+          || !key.contains(part ->
+              part.form() == Form.COLUMN && scope.resolve(part.qualifier(), part.name()) == null)) {
         return scope;
       }
     }

@@ -48,11 +48,10 @@ final class PivotBinder {
       if (!aggregate.isAggregate()) {
         throw Refusal.of(SqlState.GROUPING_ERROR, "PIVOT needs aggregate functions before FOR");
       }
-      aggregate.forEach(
-          part ->
-              Optional.of(part)
-                  .filter(each -> each.form() == Form.COLUMN)
-                  .ifPresent(each -> used.add(each.name())));
+      aggregate.forEach(part ->
+          Optional.of(part)
+              .filter(each -> each.form() == Form.COLUMN)
+              .ifPresent(each -> used.add(each.name())));
     }
     List<Relation.Column> columns = remaining();
     List<BoundJoin.PivotValue> values = new ArrayList<>();

@@ -145,10 +145,9 @@ final class SetBinder {
     List<Bound> parts = new ArrayList<>();
     arguments.forEach(argument -> argument.forEach(parts::add));
     return parts.stream()
-        .anyMatch(
-            part ->
-                part.meaning() instanceof WholeRow
-                    || (part.meaning() instanceof Reference name && scope.owns(name)));
+        .anyMatch(part ->
+            part.meaning() instanceof WholeRow
+                || (part.meaning() instanceof Reference name && scope.owns(name)));
   }
 
   /** Whether a join gives the same rows. PostgreSQL computes aggregates and windows before sets. */
@@ -158,16 +157,14 @@ final class SetBinder {
             .allMatch(join -> join.name() != null && !join.natural() && join.using().isEmpty());
     return !select.isValues()
         && call.operands().stream()
-            .noneMatch(
-                operand ->
-                    operand.contains(
-                        part -> SetFunctions.isCall(part) || FunctionTable.isAggregateCall(part)))
+            .noneMatch(operand ->
+                operand.contains(
+                    part -> SetFunctions.isCall(part) || FunctionTable.isAggregateCall(part)))
         && select.outputs().stream()
             .map(Output::expression)
-            .noneMatch(
-                value ->
-                    (value.form() == Form.STAR && value.qualifier() == null && !canListStar)
-                        || value.contains(part -> part.form() == Form.WINDOW));
+            .noneMatch(value ->
+                (value.form() == Form.STAR && value.qualifier() == null && !canListStar)
+                    || value.contains(part -> part.form() == Form.WINDOW));
   }
 
   private static void addCalls(Expression node, List<Expression> calls) {

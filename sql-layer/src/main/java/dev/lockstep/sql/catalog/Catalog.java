@@ -447,11 +447,9 @@ public final class Catalog {
   public boolean hasInsertTrigger(String table) throws SQLException {
     return triggers(table).stream()
         .map(SchemaObject::parsedStored)
-        .anyMatch(
-            parsed ->
-                parsed == null
-                    || ((Definition.CreateTrigger) parsed.tree()).event()
-                        == Definition.Event.INSERT);
+        .anyMatch(parsed ->
+            parsed == null
+                || ((Definition.CreateTrigger) parsed.tree()).event() == Definition.Event.INSERT);
   }
 
   /** Whether the primary key has an index of its own, so that it is not the rowid. */

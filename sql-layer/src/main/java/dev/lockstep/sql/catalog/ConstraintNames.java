@@ -59,10 +59,9 @@ public final class ConstraintNames {
     return declared != null
         ? declared
         : names.keySet().stream()
-            .filter(
-                each ->
-                    SqlNames.same(name, GeneratedNames.clipped(of(each)))
-                        || SqlNames.same(of(each), GeneratedNames.clipped(name)))
+            .filter(each ->
+                SqlNames.same(name, GeneratedNames.clipped(of(each)))
+                    || SqlNames.same(of(each), GeneratedNames.clipped(name)))
             .findFirst()
             .orElse(null);
   }

@@ -110,9 +110,8 @@ public record Domain(
             "CREATE DOMAIN " + SqlNames.quoted(name) + " AS " + baseType + collateClause());
     sql.append(notNull ? " NOT NULL" : "")
         .append(defaultValue == null ? "" : " DEFAULT " + defaultValue);
-    checks.forEach(
-        (key, condition) ->
-            sql.append(" CONSTRAINT " + SqlNames.quoted(key) + " CHECK (" + condition + ")"));
+    checks.forEach((key, condition) ->
+        sql.append(" CONSTRAINT " + SqlNames.quoted(key) + " CHECK (" + condition + ")"));
     return sql.toString();
   }
 
@@ -146,11 +145,8 @@ public record Domain(
 
   private static String withValue(String check, String value) {
     Words words = new Words(check, ClientTokens.of(check));
-    return words.replaceEach(
-        i ->
-            words.tokens().get(i).isName() && SqlNames.same("value", words.unquoted(i))
-                ? value
-                : null);
+    return words.replaceEach(i ->
+        words.tokens().get(i).isName() && SqlNames.same("value", words.unquoted(i)) ? value : null);
   }
 
   private static String failure(String condition, SqlState state, String message) {

@@ -28,12 +28,11 @@ public final class FullRows {
     return table.columns().stream()
         .dropWhile(each -> !SqlNames.same(column, each.name()))
         .filter(each -> table.clause(Kind.GENERATED, each.name()) == null)
-        .anyMatch(
-            each ->
-                isMarked(table, each)
-                    || each.equals(table.columns().get(0))
-                    || (table.isNotNull(each.name())
-                        && table.clause(Kind.DEFAULT, each.name()) == null));
+        .anyMatch(each ->
+            isMarked(table, each)
+                || each.equals(table.columns().get(0))
+                || (table.isNotNull(each.name())
+                    && table.clause(Kind.DEFAULT, each.name()) == null));
   }
 
   /** Returns the definition of a table that has no short rows, with its columns marked. */

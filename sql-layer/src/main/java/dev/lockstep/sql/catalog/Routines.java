@@ -26,12 +26,11 @@ public final class Routines {
   private final List<SchemaObject> triggerObjects = new ArrayList<>();
 
   private final Supplier<List<FunctionTrigger>> triggers =
-      Lazy.of(
-          () ->
-              triggerObjects.stream()
-                  .map(SchemaObject::functionTrigger)
-                  .sorted(Comparator.comparing(FunctionTrigger::name))
-                  .toList());
+      Lazy.of(() ->
+          triggerObjects.stream()
+              .map(SchemaObject::functionTrigger)
+              .sorted(Comparator.comparing(FunctionTrigger::name))
+              .toList());
 
   Routines(List<SchemaObject> objects) {
     for (SchemaObject object :

@@ -265,11 +265,10 @@ public final class Schema {
   public SequenceCatalog sequencesAround(String table) {
     List<SchemaObject> near = new ArrayList<>(objects(Kind.TABLE, Kind.SEQUENCE));
     ObjectId id = ObjectId.ofRelation(table);
-    near.removeIf(
-        object ->
-            object.kind() == Kind.TABLE
-                && !object.id().equals(id)
-                && object.sequencesByColumn().isEmpty());
+    near.removeIf(object ->
+        object.kind() == Kind.TABLE
+            && !object.id().equals(id)
+            && object.sequencesByColumn().isEmpty());
     return new SequenceCatalog(near);
   }
 }

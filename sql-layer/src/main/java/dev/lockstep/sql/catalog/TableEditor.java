@@ -84,9 +84,8 @@ public final class TableEditor {
   /** Gives constraints a name, or another one. */
   public String withNames(Map<Clause, String> names) {
     EditedText edited = new EditedText(text.sql());
-    names.forEach(
-        (clause, name) ->
-            edited.replace(clause.span(), named(name, text.of(table.ruleSpan(clause)))));
+    names.forEach((clause, name) ->
+        edited.replace(clause.span(), named(name, text.of(table.ruleSpan(clause)))));
     return edited.current();
   }
 

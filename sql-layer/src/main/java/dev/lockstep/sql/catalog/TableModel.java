@@ -140,10 +140,9 @@ public final class TableModel {
     return columns().stream()
         .filter(column -> SqlNames.same(column.name(), name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidStatementException(
-                    SqlState.UNDEFINED_COLUMN.code(), "no such column: " + name));
+        .orElseThrow(() ->
+            new InvalidStatementException(
+                SqlState.UNDEFINED_COLUMN.code(), "no such column: " + name));
   }
 
   public List<Clause> clauses() {
@@ -245,10 +244,9 @@ public final class TableModel {
    */
   public String rowidName() {
     return Stream.of("rowid", "_rowid_", "oid")
-        .filter(
-            name ->
-                hasRowid()
-                    && columns().stream().noneMatch(column -> SqlNames.same(column.name(), name)))
+        .filter(name ->
+            hasRowid()
+                && columns().stream().noneMatch(column -> SqlNames.same(column.name(), name)))
         .findFirst()
         .orElse(null);
   }

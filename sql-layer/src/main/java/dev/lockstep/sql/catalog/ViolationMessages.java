@@ -94,19 +94,17 @@ public final class ViolationMessages {
   private static List<String> ofNotNull(String subject, TableModel table) {
     return table.columns().stream()
         .filter(column -> SqlNames.same(subject, table.name() + "." + column.name()))
-        .map(
-            column ->
-                "null value in column \"%s\" violates not-null constraint"
-                    .formatted(folded(table.source().firstToken(column.span()), table)))
+        .map(column ->
+            "null value in column \"%s\" violates not-null constraint"
+                .formatted(folded(table.source().firstToken(column.span()), table)))
         .toList();
   }
 
   private static List<String> ofCheck(String subject, TableModel table) {
     return checks(subject, table).stream()
-        .map(
-            check ->
-                "new row for relation \"%s\" violates check constraint \"%s\""
-                    .formatted(nameOf(table), nameOf(check, table)))
+        .map(check ->
+            "new row for relation \"%s\" violates check constraint \"%s\""
+                .formatted(nameOf(table), nameOf(check, table)))
         .toList();
   }
 

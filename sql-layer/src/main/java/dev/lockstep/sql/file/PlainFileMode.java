@@ -63,11 +63,10 @@ public final class PlainFileMode {
       for (StoredDefinition index : StoredDefinition.ofTypes(connection, "index")) {
         Words words = Words.of(index.sql());
         String plain =
-            words.replaceEach(
-                i ->
-                    words.are(i, "lockstep_lower")
-                        ? "lower"
-                        : words.are(i, "lockstep_upper") ? "upper" : null);
+            words.replaceEach(i ->
+                words.are(i, "lockstep_lower")
+                    ? "lower"
+                    : words.are(i, "lockstep_upper") ? "upper" : null);
         if (!plain.equals(index.sql())) {
           replace(statement, index, plain);
         }

@@ -161,16 +161,15 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
     definitions.add("ANALYZE sqlite_schema");
     definitions.add("DELETE FROM main.sqlite_stat1 WHERE tbl = " + literal(table));
     definitions.add("DELETE FROM main.sqlite_stat4 WHERE tbl = " + literal(table));
-    byIndex.forEach(
-        (index, numbers) ->
-            definitions.add(
-                ("INSERT INTO main.sqlite_stat1 SELECT tbl_name, %s, '%s' FROM sqlite_schema"
-                        + " WHERE type IN ('table', 'index') AND tbl_name = %s AND name = %s")
-                    .formatted(
-                        index.isEmpty() ? "NULL" : literal(index),
-                        numbers.stream().map(String::valueOf).collect(Collectors.joining(" ")),
-                        literal(table),
-                        literal(index.isEmpty() ? table : index))));
+    byIndex.forEach((index, numbers) ->
+        definitions.add(
+            ("INSERT INTO main.sqlite_stat1 SELECT tbl_name, %s, '%s' FROM sqlite_schema"
+                    + " WHERE type IN ('table', 'index') AND tbl_name = %s AND name = %s")
+                .formatted(
+                    index.isEmpty() ? "NULL" : literal(index),
+                    numbers.stream().map(String::valueOf).collect(Collectors.joining(" ")),
+                    literal(table),
+                    literal(index.isEmpty() ? table : index))));
     return Collections.unmodifiableList(definitions);
   }
 

@@ -36,10 +36,8 @@ public final class OldClockChecks {
         boolean readsDefault =
             !TypeCheck.isTypeCheck(model.text(model.ruleSpan(clause)))
                 && rule.condition()
-                    .contains(
-                        node ->
-                            node.form() == Form.COLUMN
-                                && coarse.contains(SqlNames.lower(node.name())));
+                    .contains(node ->
+                        node.form() == Form.COLUMN && coarse.contains(SqlNames.lower(node.name())));
         if (readsDefault || (mayReadClock(check) && !translator.translate(check).equals(check))) {
           return true;
         }

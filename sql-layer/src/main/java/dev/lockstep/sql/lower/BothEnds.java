@@ -90,11 +90,10 @@ record BothEnds(Context context, BoundQuery query) {
     filtered.remove(name);
     return fixed.containsAll(filtered)
         && context.indexes().of(table).stream()
-            .anyMatch(
-                index ->
-                    !index.isPartial()
-                        && index.continuesWith(fixed, List.of(name))
-                        && index.keys().size() - index.keysAfter(fixed).size() == fixed.size());
+            .anyMatch(index ->
+                !index.isPartial()
+                    && index.continuesWith(fixed, List.of(name))
+                    && index.keys().size() - index.keysAfter(fixed).size() == fixed.size());
   }
 
   /** Returns the query for the row with the least or greatest value that is not NULL. */

@@ -127,11 +127,10 @@ record CompoundRows(BoundQuery query, Context context) {
     List<Relation.Column> columns = query.result().columns();
     boolean keepsNames = hasDistinctNames();
     return IntStream.range(0, columns.size())
-        .mapToObj(
-            i ->
-                Operand.of(
-                    keepsNames ? Words.name(columns.get(i).name()) : "lockstep_column_" + i,
-                    columns.get(i)))
+        .mapToObj(i ->
+            Operand.of(
+                keepsNames ? Words.name(columns.get(i).name()) : "lockstep_column_" + i,
+                columns.get(i)))
         .toList();
   }
 

@@ -130,15 +130,14 @@ record Conditions(List<Bound> all) {
 
   /** Only comparisons of typed columns and constants are known not to fail. */
   static boolean mayFail(Bound condition) {
-    return condition.contains(
-        part ->
-            switch (part.form()) {
-              case NULL, NUMBER, STRING, BLOB, PARAMETER, GROUP, CONDITION, COMPARISON -> false;
-              case COLUMN -> part.is(Kind.DYNAMIC);
-              case PREDICATE -> part.name().endsWith("REGEXP") || part.name().endsWith("MATCH");
-              case CAST, POSTFIX_CAST -> !part.operand(0).adapts();
-              default -> true;
-            });
+    return condition.contains(part ->
+        switch (part.form()) {
+          case NULL, NUMBER, STRING, BLOB, PARAMETER, GROUP, CONDITION, COMPARISON -> false;
+          case COLUMN -> part.is(Kind.DYNAMIC);
+          case PREDICATE -> part.name().endsWith("REGEXP") || part.name().endsWith("MATCH");
+          case CAST, POSTFIX_CAST -> !part.operand(0).adapts();
+          default -> true;
+        });
   }
 
   static boolean isColumnOf(Source source, Bound node) {
@@ -148,12 +147,11 @@ record Conditions(List<Bound> all) {
   /** Returns the columns that an expression reads, also in its subqueries. */
   static List<Reference> referencesIn(Bound node) {
     List<Reference> names = new ArrayList<>();
-    node.forEach(
-        part -> {
-          if (part.meaning() instanceof Reference name) {
-            names.add(name);
-          }
-        });
+    node.forEach(part -> {
+      if (part.meaning() instanceof Reference name) {
+        names.add(name);
+      }
+    });
     return names;
   }
 

@@ -43,18 +43,16 @@ record ConflictTarget(List<Bound> nodes, IndexKey key) {
         .filter(index -> index.isFoundBy(own, new NeutralCasts(nodes)))
         .findFirst()
         .or(() -> writtenAlike)
-        .or(
-            () ->
-                indexes.stream()
-                    .filter(index -> index.isImpliedBy(own, new NeutralCasts(nodes)))
-                    .findFirst())
-        .ifPresent(
-            index -> {
-              List<String> stored = index.texts();
-              for (int i = 0; i < stored.size(); i++) {
-                text.replace(nodes.get(i).place(), stored.get(i));
-              }
-            });
+        .or(() ->
+            indexes.stream()
+                .filter(index -> index.isImpliedBy(own, new NeutralCasts(nodes)))
+                .findFirst())
+        .ifPresent(index -> {
+          List<String> stored = index.texts();
+          for (int i = 0; i < stored.size(); i++) {
+            text.replace(nodes.get(i).place(), stored.get(i));
+          }
+        });
   }
 
   /**

@@ -96,9 +96,8 @@ record ExistsFirst(Context context, ExpressionLowering expressions) {
     StoredColumn column = StoredColumn.ofTable(name.column());
     return column != null
         && context.indexes().of(column.table()).stream()
-            .anyMatch(
-                index ->
-                    !index.isPartial() && index.continuesWith(Set.of(), List.of(column.name())));
+            .anyMatch(index ->
+                !index.isPartial() && index.continuesWith(Set.of(), List.of(column.name())));
   }
 
   /** Returns the equalities between a constant and the first key of an index, which cannot fail. */

@@ -84,12 +84,11 @@ record FirstGroups(Context context, BoundQuery query) {
     return parts.stream().noneMatch(part -> part.meaning().isVolatile())
         && query.orderBy().stream()
             .map(select::valueOf)
-            .allMatch(
-                key ->
-                    Conditions.readsOnly(select.from().joins().get(0).source(), key)
-                        && !key.contains(part -> part.form() == Form.WINDOW)
-                        // A constant would be taken for the position of a result.
-                        && !Conditions.referencesIn(key).isEmpty());
+            .allMatch(key ->
+                Conditions.readsOnly(select.from().joins().get(0).source(), key)
+                    && !key.contains(part -> part.form() == Form.WINDOW)
+                    // A constant would be taken for the position of a result.
+                    && !Conditions.referencesIn(key).isEmpty());
   }
 
   /** Returns the keys of DISTINCT ON in the order of ORDER BY, or none unless they are columns. */
@@ -126,10 +125,9 @@ record FirstGroups(Context context, BoundQuery query) {
             .filter(name -> indexes.stream().anyMatch(index -> index.beginsWith(name)))
             .toList();
     return indexes.stream()
-        .anyMatch(
-            index ->
-                !index.isPartial()
-                    && index.continuesWith(fixed, keys)
-                    && searched.stream().allMatch(index::reads));
+        .anyMatch(index ->
+            !index.isPartial()
+                && index.continuesWith(fixed, keys)
+                && searched.stream().allMatch(index::reads));
   }
 }

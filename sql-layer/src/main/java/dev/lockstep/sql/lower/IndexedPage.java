@@ -50,10 +50,8 @@ record IndexedPage(
     return indexes.stream()
         .filter(index -> !index.isPartial() && index.keys().get(0).isColumn(keys.get(0).name()))
         .findFirst()
-        .map(
-            index ->
-                new IndexedPage(
-                    query, where, table, keys, keys.get(0).reverses(index.keys().get(0))))
+        .map(index ->
+            new IndexedPage(query, where, table, keys, keys.get(0).reverses(index.keys().get(0))))
         .orElse(null);
   }
 

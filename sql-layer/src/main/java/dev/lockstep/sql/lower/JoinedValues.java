@@ -22,14 +22,12 @@ final class JoinedValues {
     String row = Words.name(change.tree().target().alias()) + "._rowid_";
     Set<String> calls = new LinkedHashSet<>();
     for (Bound result : change.returning().values()) {
-      result.forEach(
-          part -> {
-            if (part.isReturnedFromJoin()) {
-              String column = sqlOf(part);
-              calls.add(
-                  "%s(%s, %s, %s)".formatted(HeldValues.HOLD, Words.string(column), row, column));
-            }
-          });
+      result.forEach(part -> {
+        if (part.isReturnedFromJoin()) {
+          String column = sqlOf(part);
+          calls.add("%s(%s, %s, %s)".formatted(HeldValues.HOLD, Words.string(column), row, column));
+        }
+      });
     }
     return calls.isEmpty()
         ? value

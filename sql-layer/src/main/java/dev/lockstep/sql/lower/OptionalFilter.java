@@ -38,10 +38,9 @@ record OptionalFilter(Context context, ExpressionLowering expressions) {
     if (switches.isEmpty()
         || filters.isEmpty()
         || !filters.stream()
-            .allMatch(
-                filter ->
-                    StoredColumn.isIndexedIn(filter, context)
-                        || StoredColumn.isInvertedIn(filter, context))) {
+            .allMatch(filter ->
+                StoredColumn.isIndexedIn(filter, context)
+                    || StoredColumn.isInvertedIn(filter, context))) {
       return null;
     }
     boolean isOn = true;

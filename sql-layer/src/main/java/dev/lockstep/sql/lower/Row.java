@@ -30,11 +30,10 @@ record Row(List<Operand> values, Writer writer) {
     Relation result = query.result();
     List<Operand> original =
         IntStream.range(0, result.complete() ? result.columns().size() : 0)
-            .mapToObj(
-                i ->
-                    SingleReals.ofQuery(
-                        Operand.ofColumn(null, "c" + i, result.type(i), wideColumnAt(query, i)),
-                        result.columns().get(i)))
+            .mapToObj(i ->
+                SingleReals.ofQuery(
+                    Operand.ofColumn(null, "c" + i, result.type(i), wideColumnAt(query, i)),
+                    result.columns().get(i)))
             .toList();
     return new Row(
         new ArrayList<>(original.stream().map(queries.context().longDecimals()::ofStored).toList()),

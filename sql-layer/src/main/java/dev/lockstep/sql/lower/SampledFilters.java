@@ -132,10 +132,8 @@ record SampledFilters(Context context, ExpressionLowering expressions, EditedTex
         && tree.from().stream().allMatch(join -> join.using().isEmpty())
         && tree.outputs().stream().noneMatch(output -> output.expression().form() == Form.STAR)
         && conditions.all().stream()
-            .noneMatch(
-                each ->
-                    each.contains(
-                        part -> part.meaning() instanceof Reference name && name.isOuter()));
+            .noneMatch(each ->
+                each.contains(part -> part.meaning() instanceof Reference name && name.isOuter()));
   }
 
   /** Writes the tables with CROSS JOIN, whose order SQLite keeps. Returns the conditions of ON. */

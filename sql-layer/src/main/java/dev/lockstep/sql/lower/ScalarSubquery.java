@@ -60,11 +60,10 @@ final class ScalarSubquery {
         && select.from().sets() == null
         && ((select.groupBy().isEmpty() && select.hasAggregate())
             || select.from().joins().stream()
-                .allMatch(
-                    join ->
-                        !join.tree().isRightOuter()
-                            && join.origin() instanceof BoundJoin.Derived derived
-                            && hasOneRowByForm(derived.query())));
+                .allMatch(join ->
+                    !join.tree().isRightOuter()
+                        && join.origin() instanceof BoundJoin.Derived derived
+                        && hasOneRowByForm(derived.query())));
   }
 
   private static boolean selectsByPrimaryKey(BoundSelect select) {

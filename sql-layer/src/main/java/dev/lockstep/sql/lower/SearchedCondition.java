@@ -169,10 +169,9 @@ final class SearchedCondition {
   }
 
   private static boolean isConstant(Expression value) {
-    return !value.contains(
-        part ->
-            part.query() != null
-                || (part.form() == Form.COLUMN && !part.isWord("TRUE") && !part.isWord("FALSE")));
+    return !value.contains(part ->
+        part.query() != null
+            || (part.form() == Form.COLUMN && !part.isWord("TRUE") && !part.isWord("FALSE")));
   }
 
   private @Nullable Candidates search(Test test) throws StatementException {

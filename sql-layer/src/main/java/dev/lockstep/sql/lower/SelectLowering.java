@@ -121,11 +121,10 @@ final class SelectLowering {
   private boolean needsKeys(List<Operand> values) {
     List<Bound> nodes = select.results().values();
     return IntStream.range(0, values.size())
-        .anyMatch(
-            i ->
-                EqualityKeys.of(values.get(i)) != null
-                    && !(nodes.get(i).meaning() instanceof Reference name
-                        && name.source().hasKeyAmong(nodes)));
+        .anyMatch(i ->
+            EqualityKeys.of(values.get(i)) != null
+                && !(nodes.get(i).meaning() instanceof Reference name
+                    && name.source().hasKeyAmong(nodes)));
   }
 
   private boolean canGroup(List<Operand> values) {
@@ -137,10 +136,8 @@ final class SelectLowering {
         && !select.hasAggregate()
         && values.stream().allMatch(value -> EqualityKeys.of(value) == null || value.isRepeatable())
         && select.results().values().stream()
-            .noneMatch(
-                value ->
-                    value.contains(
-                        part -> part.form() == Form.WINDOW || part.meaning().isVolatile()));
+            .noneMatch(value ->
+                value.contains(part -> part.form() == Form.WINDOW || part.meaning().isVolatile()));
   }
 
   static String groupByAll(List<Operand> values) {

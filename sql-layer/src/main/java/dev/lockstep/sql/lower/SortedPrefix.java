@@ -168,9 +168,8 @@ final class SortedPrefix {
         filtered,
         PLACEHOLDER
             .matcher(CANDIDATES)
-            .replaceAll(
-                place ->
-                    Matcher.quoteReplacement(Objects.requireNonNull(parts.get(place.group(1))))));
+            .replaceAll(place ->
+                Matcher.quoteReplacement(Objects.requireNonNull(parts.get(place.group(1))))));
     Span last = query.orderBy().get(keys.size() - 1).node().place();
     text.replace(last, text.current(last) + ", " + rowid + ties);
   }

@@ -238,11 +238,10 @@ final class TemporaryIndex {
     List<Bound> parts = new ArrayList<>();
     roots.forEach(root -> root.forEach(parts::add));
     return parts.stream()
-        .noneMatch(
-            part ->
-                part.form() == Form.COLUMN
-                    && (isRowid(part.name(), source)
-                        || (part.detail() instanceof Detail.Column name && name.schema() != null)));
+        .noneMatch(part ->
+            part.form() == Form.COLUMN
+                && (isRowid(part.name(), source)
+                    || (part.detail() instanceof Detail.Column name && name.schema() != null)));
   }
 
   private static boolean isRowid(String name, Source source) {

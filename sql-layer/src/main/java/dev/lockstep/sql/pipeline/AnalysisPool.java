@@ -107,11 +107,10 @@ final class AnalysisPool {
       throws StatementException, SQLException {
     long deadline = System.nanoTime() + WAIT_NANOS;
     synchronized (lock) {
-      awaitUntil(
-          () ->
-              (!changing && !idle.isEmpty() && !(longText && longTexts == LONG_MAX))
-                  || cancellation.isOver()
-                  || deadline - System.nanoTime() <= 0);
+      awaitUntil(() ->
+          (!changing && !idle.isEmpty() && !(longText && longTexts == LONG_MAX))
+              || cancellation.isOver()
+              || deadline - System.nanoTime() <= 0);
       if (cancellation.isOver()) {
         throw Refusal.cancelled();
       }

@@ -68,9 +68,8 @@ final class StoredNowRules {
     StatementShape shape = text.shape();
     long literals =
         shape.tokens().stream()
-            .filter(
-                token ->
-                    token.type() == SqlToken.Type.STRING && isPresent(token.unquoted(shape.sql())))
+            .filter(token ->
+                token.type() == SqlToken.Type.STRING && isPresent(token.unquoted(shape.sql())))
             .count();
     if (literals == 0) {
       return false;

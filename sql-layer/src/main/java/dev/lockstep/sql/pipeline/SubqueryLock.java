@@ -119,10 +119,9 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
     Predicate<Expression> equality = node -> comparesColumn(node, "=", subquery);
     if (change.clauses().stream().anyMatch(clause -> clause.contains(equality))
         || change.assignments().stream()
-            .anyMatch(
-                each ->
-                    each.value().contains(equality)
-                        || (each.columns().size() == 1 && isAt(each.value(), subquery)))) {
+            .anyMatch(each ->
+                each.value().contains(equality)
+                    || (each.columns().size() == 1 && isAt(each.value(), subquery)))) {
       return LockingWrite.Use.VALUE;
     }
     return change.where() != null && isFilter(change.where(), subquery)
@@ -159,11 +158,8 @@ record SubqueryLock(LockRequest request, int ordinal, int queries) {
 
   private static String withBackticks(String sql) {
     Words words = Words.of(sql);
-    return words.replaceEach(
-        i ->
-            sql.charAt(words.tokens().get(i).start()) == '"'
-                ? Words.name(words.unquoted(i))
-                : null);
+    return words.replaceEach(i ->
+        sql.charAt(words.tokens().get(i).start()) == '"' ? Words.name(words.unquoted(i)) : null);
   }
 
   /** Finds the collation of each column by how it compares a sample. Reads no stored row. */

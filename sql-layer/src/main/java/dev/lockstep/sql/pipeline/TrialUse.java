@@ -146,13 +146,12 @@ final class TrialUse {
   /** Whether a table has an expression of the user's that is more than a constant. */
   private static boolean computes(TableModel table) {
     return table.clauses().stream()
-        .anyMatch(
-            clause ->
-                clause.rule() instanceof Constraint.Default given
-                    ? given.value().form() == Expression.Form.GROUP
-                    : clause.rule() instanceof Constraint.Generated
-                        || (clause.rule() instanceof Constraint.Check
-                            && !TypeCheck.isTypeCheck(table.text(clause.span()))));
+        .anyMatch(clause ->
+            clause.rule() instanceof Constraint.Default given
+                ? given.value().form() == Expression.Form.GROUP
+                : clause.rule() instanceof Constraint.Generated
+                    || (clause.rule() instanceof Constraint.Check
+                        && !TypeCheck.isTypeCheck(table.text(clause.span()))));
   }
 
   /** Tries a default that belongs to no table. Other errors depend on where it is used. */

@@ -135,9 +135,8 @@ record TriggerRenewal(ScriptSchema schema) {
     return triggers(true).stream()
         .filter(trigger -> reachesAll || !Collections.disjoint(namesIn(trigger.sql()), tables))
         // Without a check to skip, TRUNCATE stays a plain write.
-        .filter(
-            trigger ->
-                !shape.word(0).equals("TRUNCATE") || trigger.sql().contains(RaisedError.FUNCTION))
+        .filter(trigger ->
+            !shape.word(0).equals("TRUNCATE") || trigger.sql().contains(RaisedError.FUNCTION))
         .toList();
   }
 

@@ -45,11 +45,9 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
   /** The parser also makes a SELECT of {@code IN table}, but that one spans only its source. */
   private static boolean hasSelect(QueryTree query) {
     return query.selects().stream()
-        .anyMatch(
-            select ->
-                !select.isValues()
-                    && (select.from().isEmpty()
-                        || !select.from().get(0).span().equals(select.span())));
+        .anyMatch(select ->
+            !select.isValues()
+                && (select.from().isEmpty() || !select.from().get(0).span().equals(select.span())));
   }
 
   static boolean defines(QueryTree query, String table) {
@@ -60,14 +58,12 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
     QueryTree.Select select = query.selects().get(0);
     return defines(query, SCALAR)
         || select.from().stream()
-            .anyMatch(
-                join ->
-                    join.source() instanceof QueryTree.Named named
-                        && SqlNames.same(SCALAR, named.name()))
+            .anyMatch(join ->
+                join.source() instanceof QueryTree.Named named
+                    && SqlNames.same(SCALAR, named.name()))
         || select.outputs().stream()
-            .anyMatch(
-                output ->
-                    SqlNames.same(AddedQueries.ONE_ROW, output.alias())
-                        || AddedQueries.DELETED.equals(output.alias()));
+            .anyMatch(output ->
+                SqlNames.same(AddedQueries.ONE_ROW, output.alias())
+                    || AddedQueries.DELETED.equals(output.alias()));
   }
 }

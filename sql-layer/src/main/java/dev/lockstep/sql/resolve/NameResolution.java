@@ -129,11 +129,10 @@ public final class NameResolution {
         && names.namespace.schema().schemas().size() == 1
         && names.namespace.schema().name().equals(Schema.PUBLIC)
         && IntStream.range(0, words.size())
-            .noneMatch(
-                i ->
-                    words.are(i, "WITH")
-                        || (words.afterName(i) == i + 1
-                            && SqlNames.same(words.unquoted(i), Schema.PUBLIC)));
+            .noneMatch(i ->
+                words.are(i, "WITH")
+                    || (words.afterName(i) == i + 1
+                        && SqlNames.same(words.unquoted(i), Schema.PUBLIC)));
   }
 
   private static String onTree(String sql, Namespace namespace) throws StatementException {

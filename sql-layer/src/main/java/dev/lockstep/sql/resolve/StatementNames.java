@@ -284,10 +284,9 @@ final class StatementNames {
   }
 
   String text() {
-    return words.replaceEach(
-        i ->
-            suffixes.containsKey(i)
-                ? edits.getOrDefault(i, words.text(i, i + 1)) + suffixes.get(i)
-                : edits.get(i));
+    return words.replaceEach(i ->
+        suffixes.containsKey(i)
+            ? edits.getOrDefault(i, words.text(i, i + 1)) + suffixes.get(i)
+            : edits.get(i));
   }
 }

@@ -341,16 +341,14 @@ final class AccessParser {
   }
 
   private <T> List<T> list(TokenCursor.Rule<T> item) throws StatementException {
-    return tokens.list(
-        () -> {
-          T parsed = item.parse();
-          if (tokens.at(",") && tokens.position() > LIST_TOKENS_MAX) {
-            throw Refusal.of(
-                SqlState.PROGRAM_LIMIT_EXCEEDED,
-                "more than " + LIST_TOKENS_MAX + " names and signs");
-          }
-          return parsed;
-        });
+    return tokens.list(() -> {
+      T parsed = item.parse();
+      if (tokens.at(",") && tokens.position() > LIST_TOKENS_MAX) {
+        throw Refusal.of(
+            SqlState.PROGRAM_LIMIT_EXCEEDED, "more than " + LIST_TOKENS_MAX + " names and signs");
+      }
+      return parsed;
+    });
   }
 
   private boolean atName() {

@@ -133,13 +133,12 @@ final class ConstraintParser {
     tokens.require(Set.of("btree", "gist", "hash", "spgist").contains(method));
     List<String> operators = new ArrayList<>();
     List<Expression> values =
-        tokens.listInParentheses(
-            () -> {
-              Expression value = expressions.expression();
-              tokens.expect("WITH");
-              operators.add(operator());
-              return value;
-            });
+        tokens.listInParentheses(() -> {
+          Expression value = expressions.expression();
+          tokens.expect("WITH");
+          operators.add(operator());
+          return value;
+        });
     added.addAll(clauses.repeated(clauses::ofIndex, HintParser::ofKey));
     Expression where = tokens.accept("WHERE") ? tokens.inParentheses(expressions::condition) : null;
     return new Constraint.Exclusion(method, values, operators, where);

@@ -107,10 +107,9 @@ public final class Precedence {
   private static List<Operator> with(String symbols) {
     Stream<Operator> added =
         Stream.of(symbols.split(" "))
-            .map(
-                symbol ->
-                    new Operator(
-                        symbol, Form.OPERATOR, ABSENT, symbol.equals("^") ? CONCATENATION : BITS));
+            .map(symbol ->
+                new Operator(
+                    symbol, Form.OPERATOR, ABSENT, symbol.equals("^") ? CONCATENATION : BITS));
     return Stream.concat(added, OPERATORS.stream()).toList();
   }
 

@@ -243,9 +243,7 @@ public record QueryTree(
             && orderBy.isEmpty()
             && !first.mergesRows()
             && first.outputs().stream()
-                .allMatch(
-                    output ->
-                        output.alias() == null
-                            && output.expression().form() != Expression.Form.STAR));
+                .allMatch(output ->
+                    output.alias() == null && output.expression().form() != Expression.Form.STAR));
   }
 }

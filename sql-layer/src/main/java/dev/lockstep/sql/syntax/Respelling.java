@@ -58,14 +58,12 @@ public final class Respelling {
   /** Quotes the names in a definition that the parser would accept, but SQLite would not. */
   public static String ofDefinition(String sql) {
     Words words = new Words(sql, ClientTokens.of(sql));
-    return words.replaceEach(
-        i ->
-            isName(words, i)
-                    && (words.isOneOf(0, "DROP", "TRUNCATE")
-                        || words.isOneOf(
-                            i - 1, "TABLE", "VIEW", "EXISTS", "COLUMN", "ALTER", "ONLY"))
-                ? Words.name(words.unquoted(i))
-                : null);
+    return words.replaceEach(i ->
+        isName(words, i)
+                && (words.isOneOf(0, "DROP", "TRUNCATE")
+                    || words.isOneOf(i - 1, "TABLE", "VIEW", "EXISTS", "COLUMN", "ALTER", "ONLY"))
+            ? Words.name(words.unquoted(i))
+            : null);
   }
 
   /** Returns a statement that the parser accepts, or else the text unchanged. */

@@ -197,12 +197,11 @@ public final class CommonTypes {
 
   private static boolean haveLength(List<? extends Typed> values, int length) {
     return values.stream()
-        .allMatch(
-            value ->
-                value.is(Kind.NULL)
-                    || (value.type().isFixedLength() && value.type().size() == length)
-                    || (value.literal() instanceof String text
-                        && text.codePointCount(0, text.length()) == length));
+        .allMatch(value ->
+            value.is(Kind.NULL)
+                || (value.type().isFixedLength() && value.type().size() == length)
+                || (value.literal() instanceof String text
+                    && text.codePointCount(0, text.length()) == length));
   }
 
   /** Marks a choice as unchecked JSON or as an array if one of its alternatives is one. */

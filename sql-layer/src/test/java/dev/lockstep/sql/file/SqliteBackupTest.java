@@ -74,16 +74,15 @@ final class SqliteBackupTest {
       insert(1_000_000);
       writer.execute("ALTER TABLE t ADD COLUMN late");
       Thread copying =
-          new Thread(
-              () -> {
-                try {
-                  backup.copyTo(copy);
-                } catch (Exception failure) {
-                  throw new AssertionError(failure);
-                } finally {
-                  copied.set(true);
-                }
-              });
+          new Thread(() -> {
+            try {
+              backup.copyTo(copy);
+            } catch (Exception failure) {
+              throw new AssertionError(failure);
+            } finally {
+              copied.set(true);
+            }
+          });
       copying.start();
       do {
         writer.execute("UPDATE t SET a = a + 1 WHERE rowid % 5 = 1");
@@ -134,13 +133,12 @@ final class SqliteBackupTest {
   @Test
   void endsTheCopyAndRemovesItWhenItsProgressFails() throws Exception {
     try (SqliteBackup backup = SqliteBackup.begin(file)) {
-      assertThatThrownBy(
-              () ->
-                  backup.copyTo(
-                      copy,
-                      bytes -> {
-                        throw new java.io.IOException("no room");
-                      }))
+      assertThatThrownBy(() ->
+              backup.copyTo(
+                  copy,
+                  bytes -> {
+                    throw new java.io.IOException("no room");
+                  }))
           .hasRootCauseMessage("no room");
       assertThat(copy).doesNotExist();
       backup.copyTo(copy);

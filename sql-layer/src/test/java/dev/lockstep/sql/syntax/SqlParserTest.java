@@ -115,9 +115,8 @@ final class SqlParserTest {
     StatementTree tree = parseOnNodeStack("VALUES (1)" + ",(1)".repeat(50_000));
 
     assertThat(((StatementTree.Read) tree).query().selects()).hasSize(50_001);
-    assertThatThrownBy(
-            () ->
-                print("SELECT 1" + ",1".repeat(TokenCursor.EXTENDED_TOKENS_MAX), Dialect.EXTENDED))
+    assertThatThrownBy(() ->
+            print("SELECT 1" + ",1".repeat(TokenCursor.EXTENDED_TOKENS_MAX), Dialect.EXTENDED))
         .hasMessageEndingWith("[54000]");
   }
 

@@ -46,10 +46,9 @@ class LockstepExtensionLifeTest {
     LockstepExtension extension =
         LockstepExtension.oneNode()
             .keepingData()
-            .withSchema(
-                dataSource -> {
-                  throw new IllegalStateException("no such migration");
-                });
+            .withSchema(dataSource -> {
+              throw new IllegalStateException("no such migration");
+            });
 
     assertThatIllegalStateException()
         .isThrownBy(() -> extension.beforeAll(null))
@@ -65,12 +64,11 @@ class LockstepExtensionLifeTest {
     LockstepExtension extension =
         LockstepExtension.oneNode()
             .keepingData()
-            .withSchema(
-                dataSource -> {
-                  if (starts.incrementAndGet() == 1) {
-                    throw new IllegalStateException("no such migration");
-                  }
-                });
+            .withSchema(dataSource -> {
+              if (starts.incrementAndGet() == 1) {
+                throw new IllegalStateException("no such migration");
+              }
+            });
     assertThatIllegalStateException().isThrownBy(() -> extension.beforeAll(null));
     extension.afterAll(null);
 

@@ -115,17 +115,16 @@ final class SimulatedClusterPropertyTest {
       assertThat(group.numbers(member)).isEqualTo(numbers);
     }
     Set<Long> present = new HashSet<>(numbers);
-    group.proposed.forEach(
-        (number, log) -> {
-          assertThat(number.applied + number.failures.size()).isLessThanOrEqualTo(1);
-          if (number.applied > 0) {
-            assertThat(present).contains(number.value);
-          }
-          for (var failure : number.failures) {
-            if (!failure.kind().outcomeUnknown()) {
-              assertThat(present).doesNotContain(number.value);
-            }
-          }
-        });
+    group.proposed.forEach((number, log) -> {
+      assertThat(number.applied + number.failures.size()).isLessThanOrEqualTo(1);
+      if (number.applied > 0) {
+        assertThat(present).contains(number.value);
+      }
+      for (var failure : number.failures) {
+        if (!failure.kind().outcomeUnknown()) {
+          assertThat(present).doesNotContain(number.value);
+        }
+      }
+    });
   }
 }

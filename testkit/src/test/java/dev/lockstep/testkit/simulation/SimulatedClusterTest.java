@@ -232,14 +232,13 @@ final class SimulatedClusterTest {
   void callFromAnotherThreadIsFound() throws Exception {
     List<Throwable> thrown = new ArrayList<>();
     Thread other =
-        new Thread(
-            () -> {
-              try {
-                group.propose(group.leader(), 1);
-              } catch (SimulationFailure failure) {
-                thrown.add(failure);
-              }
-            });
+        new Thread(() -> {
+          try {
+            group.propose(group.leader(), 1);
+          } catch (SimulationFailure failure) {
+            thrown.add(failure);
+          }
+        });
     other.start();
     other.join();
 

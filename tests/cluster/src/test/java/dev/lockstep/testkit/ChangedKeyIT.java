@@ -177,18 +177,16 @@ final class ChangedKeyIT {
       ExecutorService clients = Executors.newCachedThreadPool();
       try {
         Future<?> replaced =
-            clients.submit(
-                () -> {
-                  replaceTable(columns);
-                  return null;
-                });
+            clients.submit(() -> {
+              replaceTable(columns);
+              return null;
+            });
         await().atMost(TIMEOUT).until(logged::isDone);
         Future<?> inserted =
-            clients.submit(
-                () -> {
-                  execute(writer, insert);
-                  return null;
-                });
+            clients.submit(() -> {
+              execute(writer, insert);
+              return null;
+            });
         await().atMost(TIMEOUT).until(() -> writesInFlight() >= 2);
         released.complete(null);
         replaced.get();

@@ -208,13 +208,12 @@ final class ConcurrentIndexIT {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(2))
-        .until(
-            () ->
-                !cluster
-                    .status(leader)
-                    .values()
-                    .getOrDefault("index.percent." + index, "0")
-                    .equals("0"));
+        .until(() ->
+            !cluster
+                .status(leader)
+                .values()
+                .getOrDefault("index.percent." + index, "0")
+                .equals("0"));
     return leader;
   }
 

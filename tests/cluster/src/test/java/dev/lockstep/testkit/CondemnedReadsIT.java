@@ -41,10 +41,9 @@ final class CondemnedReadsIT {
     }
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
     wrong = cluster.running().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     try (Connection connection =
             DriverManager.getConnection("jdbc:sqlite:" + cluster.stateFile(wrong));

@@ -146,10 +146,8 @@ final class ConfirmedWriteIT {
           .untilAsserted(() -> cluster.removeNode(id));
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  !Files.readString(cluster.databaseDirectory("n4").resolve("members"))
-                      .contains(id));
+          .until(() ->
+              !Files.readString(cluster.databaseDirectory("n4").resolve("members")).contains(id));
       cluster.stop(id);
     }
     cluster.start("n3");
@@ -246,10 +244,9 @@ final class ConfirmedWriteIT {
       await()
           .dontCatchUncaughtExceptions()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.running().stream()
-                      .anyMatch(id -> cluster.status(id).values().containsKey("void.indexes")));
+          .until(() ->
+              cluster.running().stream()
+                  .anyMatch(id -> cluster.status(id).values().containsKey("void.indexes")));
     }
     return command;
   }
@@ -274,10 +271,9 @@ final class ConfirmedWriteIT {
     }
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
   }
 
   private int rows(String id) throws SQLException {

@@ -44,13 +44,11 @@ class CrashedFollowerIT {
 
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () -> {
-                  // An idle leader asks the others only once a minute.
-                  statement.execute("INSERT INTO t VALUES (1)");
-                  assertThat(cluster.status(follower).values().get("crash.acquitted"))
-                      .contains(SQL);
-                });
+            .untilAsserted(() -> {
+              // An idle leader asks the others only once a minute.
+              statement.execute("INSERT INTO t VALUES (1)");
+              assertThat(cluster.status(follower).values().get("crash.acquitted")).contains(SQL);
+            });
       }
     }
   }

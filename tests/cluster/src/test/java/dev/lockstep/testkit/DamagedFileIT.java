@@ -96,10 +96,8 @@ final class DamagedFileIT {
       long index = cluster.status(cluster.awaitLeader(PATIENCE)).appliedIndex();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.status(damaged).healthy()
-                      && cluster.status(damaged).appliedIndex() >= index);
+          .until(() ->
+              cluster.status(damaged).healthy() && cluster.status(damaged).appliedIndex() >= index);
       try (Connection reader =
           DriverManager.getConnection(
               cluster.jdbcUrl(damaged) + "?readConsistency=local&targetServerType=any")) {
@@ -109,13 +107,12 @@ final class DamagedFileIT {
       // Some of it is given back after the answer that the client has seen.
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.status(damaged).values())
-                      .containsEntry("readers.inUse", "0")
-                      .containsEntry("cursors", "0")
-                      .containsEntry("writes.inFlight", "0")
-                      .containsEntry("writes.inFlightBytes", "0"));
+          .untilAsserted(() ->
+              assertThat(cluster.status(damaged).values())
+                  .containsEntry("readers.inUse", "0")
+                  .containsEntry("cursors", "0")
+                  .containsEntry("writes.inFlight", "0")
+                  .containsEntry("writes.inFlightBytes", "0"));
     }
   }
 }

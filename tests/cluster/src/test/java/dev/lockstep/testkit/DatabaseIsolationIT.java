@@ -84,10 +84,9 @@ final class DatabaseIsolationIT {
     }
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                nodes.stream()
-                    .allMatch(node -> node.databases().first().latest().served().loginRequired()));
+        .until(() ->
+            nodes.stream()
+                .allMatch(node -> node.databases().first().latest().served().loginRequired()));
     execute("shop", "CREATE DATABASE billing", "CREATE DATABASE mail");
     for (String name : DATABASES) {
       execute(
@@ -163,13 +162,12 @@ final class DatabaseIsolationIT {
       }
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                execute(damaged, "INSERT INTO beat VALUES (0)");
-                mail.write();
-                assertThat(onSameNode.status()).containsEntry("fault", "");
-                return copy.latest().status().values().get("rebuild.count").equals("1");
-              });
+          .until(() -> {
+            execute(damaged, "INSERT INTO beat VALUES (0)");
+            mail.write();
+            assertThat(onSameNode.status()).containsEntry("fault", "");
+            return copy.latest().status().values().get("rebuild.count").equals("1");
+          });
       assertThat(onSameNode.status()).containsEntry("rebuild.count", "0");
     }
   }
@@ -188,10 +186,9 @@ final class DatabaseIsolationIT {
     for (String name : List.of("shop", "mail")) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  values(name, "checkpoint.settled").stream()
-                      .allMatch(index -> Long.parseLong(index) >= common));
+          .until(() ->
+              values(name, "checkpoint.settled").stream()
+                  .allMatch(index -> Long.parseLong(index) >= common));
     }
     assertThat(values("shop", "fault")).containsOnly("");
     assertThat(values("mail", "fault")).containsOnly("");
@@ -255,10 +252,9 @@ final class DatabaseIsolationIT {
     execute("shop", "CREATE USER boss SUPERUSER PASSWORD 'boss-word'");
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                copies("shop")
-                    .allMatch(each -> each.latest().replica().users().rightsOf("boss") != null));
+        .until(() ->
+            copies("shop")
+                .allMatch(each -> each.latest().replica().users().rightsOf("boss") != null));
     assertState("28P01", () -> connect("mail", "boss", "local-word").close());
     try (AdminClient client = open(configs.get(0), "mail", "boss")) {
       assertThat(client.status()).containsKey("file");
@@ -334,10 +330,9 @@ final class DatabaseIsolationIT {
     try (Connection connection = admin(database)) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  rows(connection, "SELECT * FROM lockstep.connections").stream()
-                      .anyMatch(value -> value.startsWith(text)));
+          .until(() ->
+              rows(connection, "SELECT * FROM lockstep.connections").stream()
+                  .anyMatch(value -> value.startsWith(text)));
     }
   }
 

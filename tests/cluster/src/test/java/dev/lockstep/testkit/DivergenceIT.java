@@ -225,12 +225,11 @@ final class DivergenceIT {
     Map<String, String> expect() {
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                Map<String, String> values = cluster.status(node).values();
-                assertThat(passes()).as("passes over the content").isLessThanOrEqualTo(passes + 30);
-                return values.get("rebuild.count").equals("1") && values.get("fault").isEmpty();
-              });
+          .until(() -> {
+            Map<String, String> values = cluster.status(node).values();
+            assertThat(passes()).as("passes over the content").isLessThanOrEqualTo(passes + 30);
+            return values.get("rebuild.count").equals("1") && values.get("fault").isEmpty();
+          });
       assertThat(cluster.status(node).values().get("rebuild.last"))
           .contains("this replica has diverged")
           .contains(NODES.stream().filter(id -> !id.equals(node)).toList());
@@ -280,16 +279,15 @@ final class DivergenceIT {
     writers.endAndCheck();
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> {
-              List<NodeStatus> all = NODES.stream().map(id -> cluster.status(id)).toList();
-              assertThat(
-                      all.stream()
-                          .map(status -> status.appliedIndex() + " " + status.digest())
-                          .distinct())
-                  .as(() -> all.toString())
-                  .hasSize(1);
-            });
+        .untilAsserted(() -> {
+          List<NodeStatus> all = NODES.stream().map(id -> cluster.status(id)).toList();
+          assertThat(
+                  all.stream()
+                      .map(status -> status.appliedIndex() + " " + status.digest())
+                      .distinct())
+              .as(() -> all.toString())
+              .hasSize(1);
+        });
     List<Path> files = new ArrayList<>();
     for (String id : NODES) {
       files.add(cluster.stateFile(id));

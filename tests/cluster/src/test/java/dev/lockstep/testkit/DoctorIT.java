@@ -174,13 +174,12 @@ final class DoctorIT {
     String format = String.valueOf(Command.FORMAT_VERSION);
     await()
         .atMost(Duration.ofMinutes(5))
-        .untilAsserted(
-            () -> {
-              assertThat(cluster.leader()).isPresent();
-              for (String id : cluster.running()) {
-                assertThat(cluster.status(id).leader()).isNotEmpty();
-                assertThat(cluster.status(id).values()).containsEntry("format.agreed", format);
-              }
-            });
+        .untilAsserted(() -> {
+          assertThat(cluster.leader()).isPresent();
+          for (String id : cluster.running()) {
+            assertThat(cluster.status(id).leader()).isNotEmpty();
+            assertThat(cluster.status(id).values()).containsEntry("format.agreed", format);
+          }
+        });
   }
 }

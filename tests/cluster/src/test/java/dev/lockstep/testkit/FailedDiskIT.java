@@ -150,15 +150,14 @@ final class FailedDiskIT {
     insert();
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(report().problems())
-                    .filteredOn(problem -> problem.node().equals(failing))
-                    .extracting(Problem::kind)
-                    .containsExactly(
-                        ProblemKind.COPY_OUT_OF_SERVICE,
-                        ProblemKind.COPY_OUT_OF_SERVICE,
-                        ProblemKind.DISK_FAILING));
+        .untilAsserted(() ->
+            assertThat(report().problems())
+                .filteredOn(problem -> problem.node().equals(failing))
+                .extracting(Problem::kind)
+                .containsExactly(
+                    ProblemKind.COPY_OUT_OF_SERVICE,
+                    ProblemKind.COPY_OUT_OF_SERVICE,
+                    ProblemKind.DISK_FAILING));
     assertLiveButNotReady(failing);
 
     mend();
@@ -241,14 +240,13 @@ final class FailedDiskIT {
     }
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        cluster.running().stream()
-                            .map(id -> cluster.node(id).databases().all())
-                            .map(all -> all.stream().map(FailedDiskIT::digest).toList())
-                            .distinct())
-                    .hasSize(1));
+        .untilAsserted(() ->
+            assertThat(
+                    cluster.running().stream()
+                        .map(id -> cluster.node(id).databases().all())
+                        .map(all -> all.stream().map(FailedDiskIT::digest).toList())
+                        .distinct())
+                .hasSize(1));
   }
 
   private static String digest(HostedDatabase copy) {

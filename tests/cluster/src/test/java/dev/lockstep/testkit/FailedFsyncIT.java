@@ -67,12 +67,8 @@ final class FailedFsyncIT {
       fsync.end(failing);
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster
-                      .status(failing)
-                      .filter(status -> "".equals(status.get("fault")))
-                      .isPresent());
+          .until(() ->
+              cluster.status(failing).filter(status -> "".equals(status.get("fault"))).isPresent());
       awaitProgress();
       enough.set(true);
       long written = writer.get();

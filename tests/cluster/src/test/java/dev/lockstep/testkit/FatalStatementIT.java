@@ -121,14 +121,13 @@ class FatalStatementIT {
     AtomicBoolean done = new AtomicBoolean();
     AtomicLong answers = new AtomicLong();
     Future<?> load =
-        clients.submit(
-            () -> {
-              while (!done.get()) {
-                assertThat(run(author, NUMBERS + "SELECT count(*) FROM n")).isEqualTo(20_000);
-                answers.incrementAndGet();
-              }
-              return null;
-            });
+        clients.submit(() -> {
+          while (!done.get()) {
+            assertThat(run(author, NUMBERS + "SELECT count(*) FROM n")).isEqualTo(20_000);
+            answers.incrementAndGet();
+          }
+          return null;
+        });
 
     for (int kills = 0; kills < 3; kills++) {
       long before = answers.get();

@@ -70,10 +70,9 @@ final class FaultyFunctionIT {
 
     // As after a commit in place, one member has applied what a majority cannot.
     CompletableFuture<String> author = begin("INSERT INTO t VALUES (5, unicode('full'))");
-    superviseUntil(
-        () ->
-            !status(nodes.get(1), "disk.full").isEmpty()
-                || !status(nodes.get(2), "disk.full").isEmpty());
+    superviseUntil(() ->
+        !status(nodes.get(1), "disk.full").isEmpty()
+            || !status(nodes.get(2), "disk.full").isEmpty());
     Files.delete(directory.resolve("n2.full"));
     Files.delete(directory.resolve("n3.full"));
     assertThat(author.get()).isEqualTo("ok");
@@ -120,15 +119,14 @@ final class FaultyFunctionIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              for (ProcessNode node : nodes) {
-                if (!node.isRunning()) {
-                  node.start();
-                }
-              }
-              return condition.call();
-            });
+        .until(() -> {
+          for (ProcessNode node : nodes) {
+            if (!node.isRunning()) {
+              node.start();
+            }
+          }
+          return condition.call();
+        });
   }
 
   private static String status(ProcessNode node, String key) throws IOException {

@@ -75,15 +75,14 @@ final class FullDiskIT {
   private void assertNothingIsHeld(String id) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.status(id).values())
-                    .containsEntry("requests.open", "0")
-                    .containsEntry("writes.inFlight", "0")
-                    .containsEntry("writes.inFlightBytes", "0")
-                    .containsEntry("readers.inUse", "0")
-                    .containsEntry("cursors", "0")
-                    .containsEntry("transactions", "0"));
+        .untilAsserted(() ->
+            assertThat(cluster.status(id).values())
+                .containsEntry("requests.open", "0")
+                .containsEntry("writes.inFlight", "0")
+                .containsEntry("writes.inFlightBytes", "0")
+                .containsEntry("readers.inUse", "0")
+                .containsEntry("cursors", "0")
+                .containsEntry("transactions", "0"));
   }
 
   private static List<String> nodeThreads() {
@@ -234,10 +233,9 @@ final class FullDiskIT {
     }
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
     // Leave more room than the node's reserve, but less than a copy of the state needs.
     disk.fill(20 * MIB);
     Path former = cluster.stateFile("n3");
@@ -368,13 +366,12 @@ final class FullDiskIT {
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofSeconds(2))
-          .until(
-              () -> {
-                writes.add(
-                    CompletableFuture.supplyAsync(
-                        () -> tryInsert(1_000), task -> new Thread(task).start()));
-                return writes.stream().anyMatch(CompletableFuture::isDone);
-              });
+          .until(() -> {
+            writes.add(
+                CompletableFuture.supplyAsync(
+                    () -> tryInsert(1_000), task -> new Thread(task).start()));
+            return writes.stream().anyMatch(CompletableFuture::isDone);
+          });
       assertDiskFull(() -> insert(connection, 1_000), "no majority can store the write");
       assertThat(count(connection)).isEqualTo(1);
 
@@ -541,11 +538,10 @@ final class FullDiskIT {
         await()
             .atMost(PATIENCE)
             .pollInterval(Duration.ofMillis(10))
-            .until(
-                () -> {
-                  insert(connection, 1);
-                  return lastSnapshot("n2") > applied && lastSnapshot("n3") > applied;
-                });
+            .until(() -> {
+              insert(connection, 1);
+              return lastSnapshot("n2") > applied && lastSnapshot("n3") > applied;
+            });
       }
     }
   }
@@ -602,13 +598,12 @@ final class FullDiskIT {
         "SELECT 1 FROM lockstep.all_databases WHERE NOT is_first AND state || ' ' || nodes = ?";
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              try (PreparedStatement statement = first.prepareStatement(query)) {
-                statement.setString(1, placement);
-                return statement.executeQuery().next();
-              }
-            });
+        .until(() -> {
+          try (PreparedStatement statement = first.prepareStatement(query)) {
+            statement.setString(1, placement);
+            return statement.executeQuery().next();
+          }
+        });
   }
 
   private static void execute(Connection connection, String sql) throws SQLException {

@@ -20,15 +20,14 @@ final class HaltingProxy implements AutoCloseable {
   private volatile boolean halted;
 
   HaltingProxy(int port) throws IOException {
-    start(
-        () -> {
-          while (true) {
-            Socket client = opened(server.accept());
-            Socket node = opened(new Socket(InetAddress.getLoopbackAddress(), port));
-            start(() -> pass(client, node, false));
-            start(() -> pass(node, client, true));
-          }
-        });
+    start(() -> {
+      while (true) {
+        Socket client = opened(server.accept());
+        Socket node = opened(new Socket(InetAddress.getLoopbackAddress(), port));
+        start(() -> pass(client, node, false));
+        start(() -> pass(node, client, true));
+      }
+    });
   }
 
   int port() {

@@ -37,13 +37,11 @@ final class HangingWriteIT {
         Statement statement = connection.createStatement()) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.running().stream()
-                      .allMatch(
-                          id ->
-                              String.valueOf(Command.FORMAT_VERSION)
-                                  .equals(cluster.status(id).values().get("format.agreed"))));
+          .until(() ->
+              cluster.running().stream()
+                  .allMatch(id ->
+                      String.valueOf(Command.FORMAT_VERSION)
+                          .equals(cluster.status(id).values().get("format.agreed"))));
       statement.execute("CREATE TABLE pair(a BLOB, b BLOB, place INTEGER)");
       statement.execute(
           "INSERT INTO pair VALUES (zeroblob(1500000), CAST(zeroblob(750000) || 'x' AS BLOB), -1)");
@@ -54,11 +52,10 @@ final class HangingWriteIT {
       // On a busy machine the second can be over before the write has begun, which costs nothing.
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                timeOutWhileOthersGoOn(statement, writers);
-                return !cluster.awaitLeader(PATIENCE).equals(leader);
-              });
+          .until(() -> {
+            timeOutWhileOthersGoOn(statement, writers);
+            return !cluster.awaitLeader(PATIENCE).equals(leader);
+          });
 
       try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
           Statement reads = other.createStatement();

@@ -159,17 +159,16 @@ final class KilledRebuildIT {
   private void awaitPoint(String node, Point point) throws InterruptedException {
     await().atMost(PATIENCE).until(() -> Files.exists(mark(node)));
     long bytes = random.nextInt(ROWS * ROW_BYTES);
-    awaitFiles(
-        () -> {
-          boolean over = !Files.exists(mark(node));
-          return switch (point) {
-            case MARKED -> true;
-            case RECEIVING -> over || size(received(node).resolve(DATA)) > bytes;
-            case RECEIVED -> over || Files.exists(received(node).resolve(MANIFEST));
-            case REPLACING -> over || Files.exists(replacement(node));
-            case REPLACED -> over;
-          };
-        });
+    awaitFiles(() -> {
+      boolean over = !Files.exists(mark(node));
+      return switch (point) {
+        case MARKED -> true;
+        case RECEIVING -> over || size(received(node).resolve(DATA)) > bytes;
+        case RECEIVED -> over || Files.exists(received(node).resolve(MANIFEST));
+        case REPLACING -> over || Files.exists(replacement(node));
+        case REPLACED -> over;
+      };
+    });
     Thread.sleep(random.nextInt(MORE_MILLIS_MAX));
   }
 
@@ -229,11 +228,10 @@ final class KilledRebuildIT {
   private void awaitService(String node) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Map<String, String> status = cluster.status(node).orElse(Map.of());
-              return "".equals(status.get("fault")) && "".equals(status.get("rebuild"));
-            });
+        .until(() -> {
+          Map<String, String> status = cluster.status(node).orElse(Map.of());
+          return "".equals(status.get("fault")) && "".equals(status.get("rebuild"));
+        });
   }
 
   private void assertThatAllAreAlike() throws Exception {

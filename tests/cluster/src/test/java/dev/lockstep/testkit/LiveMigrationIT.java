@@ -180,14 +180,13 @@ final class LiveMigrationIT {
 
   private void repeat(Work work) {
     clients.add(
-        threads.submit(
-            () -> {
-              while (!done) {
-                work.run();
-                Thread.sleep(10);
-              }
-              return null;
-            }));
+        threads.submit(() -> {
+          while (!done) {
+            work.run();
+            Thread.sleep(10);
+          }
+          return null;
+        }));
   }
 
   private void placeOrder(Connection writer) throws SQLException {
@@ -222,12 +221,11 @@ final class LiveMigrationIT {
   private static void assertLocalRowsEqual(Connection replica, Connection node, String sql) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              long before = ReplicaStatus.of(replica).orElseThrow().localReads();
-              assertThat(rows(replica, sql)).isEqualTo(rows(node, sql));
-              return ReplicaStatus.of(replica).orElseThrow().localReads() > before;
-            });
+        .until(() -> {
+          long before = ReplicaStatus.of(replica).orElseThrow().localReads();
+          assertThat(rows(replica, sql)).isEqualTo(rows(node, sql));
+          return ReplicaStatus.of(replica).orElseThrow().localReads() > before;
+        });
   }
 
   private static List<List<String>> rows(Connection connection, String sql) throws SQLException {

@@ -63,14 +63,13 @@ final class LongWriteIT {
       statement.execute("CREATE TABLE number(n INTEGER)");
       statement.setQueryTimeout(30);
       CompletableFuture<String> told =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return "success: " + statement.execute(ENDLESS);
-                } catch (SQLException e) {
-                  return e.getSQLState();
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              return "success: " + statement.execute(ENDLESS);
+            } catch (SQLException e) {
+              return e.getSQLState();
+            }
+          });
       String leader = cluster.awaitLeader(PATIENCE);
       await().atMost(PATIENCE).until(LongWriteIT::isTried);
 
@@ -88,11 +87,10 @@ final class LongWriteIT {
 
   private static boolean isTried() {
     return Thread.getAllStackTraces().entrySet().stream()
-        .anyMatch(
-            thread ->
-                thread.getKey().getName().equals("lockstep-long-write")
-                    && Arrays.stream(thread.getValue())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".StatementRunner")));
+        .anyMatch(thread ->
+            thread.getKey().getName().equals("lockstep-long-write")
+                && Arrays.stream(thread.getValue())
+                    .anyMatch(frame -> frame.getClassName().endsWith(".StatementRunner")));
   }
 
   @Test
@@ -117,13 +115,9 @@ final class LongWriteIT {
       writers.endAndCheck();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.running().stream()
-                          .map(id -> cluster.status(id).digest())
-                          .distinct()
-                          .count()
-                      == 1);
+          .until(() ->
+              cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                  == 1);
     }
   }
 
@@ -223,13 +217,11 @@ final class LongWriteIT {
     cluster.awaitLeader(PATIENCE);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                    .allMatch(
-                        id ->
-                            String.valueOf(Command.FORMAT_VERSION)
-                                .equals(cluster.status(id).values().get("format.agreed"))));
+        .until(() ->
+            cluster.running().stream()
+                .allMatch(id ->
+                    String.valueOf(Command.FORMAT_VERSION)
+                        .equals(cluster.status(id).values().get("format.agreed"))));
     return cluster;
   }
 

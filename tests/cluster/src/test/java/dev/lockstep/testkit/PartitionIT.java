@@ -68,13 +68,12 @@ final class PartitionIT {
       deposeAndInsert(old);
 
       Future<Long> count =
-          threads.submit(
-              () -> {
-                try (ResultSet rows = read.executeQuery("SELECT count(*) FROM mark")) {
-                  rows.next();
-                  return rows.getLong(1);
-                }
-              });
+          threads.submit(() -> {
+            try (ResultSet rows = read.executeQuery("SELECT count(*) FROM mark")) {
+              rows.next();
+              return rows.getLong(1);
+            }
+          });
 
       assertThat(count.get()).isEqualTo(1);
     }
@@ -130,13 +129,12 @@ final class PartitionIT {
   private void assertThatAllApplyTheSame() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                        .map(id -> cluster.status(id).values().get("applied.digest"))
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream()
+                    .map(id -> cluster.status(id).values().get("applied.digest"))
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   private String leader() {

@@ -141,24 +141,21 @@ final class PointInTimeIT {
   private void awaitFirstBase() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                    .map(id -> cluster.status(id).orElse(Map.of()))
-                    .noneMatch(status -> status.getOrDefault("archive.base.index", "").isEmpty()));
+        .until(() ->
+            cluster.nodes().stream()
+                .map(id -> cluster.status(id).orElse(Map.of()))
+                .noneMatch(status -> status.getOrDefault("archive.base.index", "").isEmpty()));
   }
 
   private void awaitArchived() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                    .map(id -> cluster.status(id).orElse(Map.of()))
-                    .allMatch(
-                        status ->
-                            "0".equals(status.get("archive.lagMillis"))
-                                && "".equals(status.get("archive.failure"))));
+        .until(() ->
+            cluster.nodes().stream()
+                .map(id -> cluster.status(id).orElse(Map.of()))
+                .allMatch(status ->
+                    "0".equals(status.get("archive.lagMillis"))
+                        && "".equals(status.get("archive.failure"))));
   }
 
   private void assertThatBackupHoldsWhatWasAcknowledged() throws Exception {

@@ -90,29 +90,24 @@ final class RebuildCensusIT {
 
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> {
-              Census after = census();
-              // There may be fewer threads than before, if some were about to end.
-              after
-                  .threads()
-                  .forEach(
-                      (name, count) ->
-                          assertThat(count)
-                              .as(name)
-                              .isLessThanOrEqualTo(before.threads().getOrDefault(name, 0L)));
-              assertThat(after.files()).isEqualTo(before.files());
-              assertThat(after.open().keySet()).isEqualTo(before.open().keySet());
-              // A pool may keep one reader more or less open, but one more for each rebuild is a
-              // leak.
-              after
-                  .open()
-                  .forEach(
-                      (name, count) ->
-                          assertThat(count)
-                              .as(name)
-                              .isLessThan(before.open().get(name) + REBUILDS));
-            });
+        .untilAsserted(() -> {
+          Census after = census();
+          // There may be fewer threads than before, if some were about to end.
+          after
+              .threads()
+              .forEach((name, count) ->
+                  assertThat(count)
+                      .as(name)
+                      .isLessThanOrEqualTo(before.threads().getOrDefault(name, 0L)));
+          assertThat(after.files()).isEqualTo(before.files());
+          assertThat(after.open().keySet()).isEqualTo(before.open().keySet());
+          // A pool may keep one reader more or less open, but one more for each rebuild is a
+          // leak.
+          after
+              .open()
+              .forEach((name, count) ->
+                  assertThat(count).as(name).isLessThan(before.open().get(name) + REBUILDS));
+        });
   }
 
   /**
@@ -133,13 +128,12 @@ final class RebuildCensusIT {
     cluster.rebuild(node, "the test says so");
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Map<String, String> values = cluster.status(node).values();
-              return values.get("rebuild.count").equals(String.valueOf(count))
-                  && values.get("rebuild").isEmpty()
-                  && values.get("fault").isEmpty();
-            });
+        .until(() -> {
+          Map<String, String> values = cluster.status(node).values();
+          return values.get("rebuild.count").equals(String.valueOf(count))
+              && values.get("rebuild").isEmpty()
+              && values.get("fault").isEmpty();
+        });
     assertThat(cluster.leader()).isPresent();
   }
 
@@ -147,19 +141,17 @@ final class RebuildCensusIT {
   private Census quietCensus() throws IOException {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
     AtomicReference<Census> last = new AtomicReference<>(census());
     await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Census now = census();
-              return now.equals(last.getAndSet(now));
-            });
+        .until(() -> {
+          Census now = census();
+          return now.equals(last.getAndSet(now));
+        });
     return last.get();
   }
 

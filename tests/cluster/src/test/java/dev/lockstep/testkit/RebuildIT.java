@@ -230,26 +230,24 @@ final class RebuildIT {
   private void awaitRebuilt(String id) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Map<String, String> values = cluster.status(id).values();
-              return values.get("rebuild.count").equals("1")
-                  && values.get("rebuild").isEmpty()
-                  && values.get("fault").isEmpty();
-            });
+        .until(() -> {
+          Map<String, String> values = cluster.status(id).values();
+          return values.get("rebuild.count").equals("1")
+              && values.get("rebuild").isEmpty()
+              && values.get("fault").isEmpty();
+        });
   }
 
   private void assertThatAllAreAlike() throws Exception {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                NODES.stream()
-                        .map(id -> cluster.status(id))
-                        .map(status -> status.appliedIndex() + " " + status.digest())
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            NODES.stream()
+                    .map(id -> cluster.status(id))
+                    .map(status -> status.appliedIndex() + " " + status.digest())
+                    .distinct()
+                    .count()
+                == 1);
     List<Path> files = new ArrayList<>();
     for (String id : NODES) {
       files.add(cluster.stateFile(id));

@@ -140,13 +140,12 @@ final class RollingUpgradeIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              if (!cluster.leader().equals(Optional.of(leader))) {
-                cluster.transferLeadership(leader);
-              }
-              return cluster.status(leader).values().get("format.waitsFor").contains(why);
-            });
+        .until(() -> {
+          if (!cluster.leader().equals(Optional.of(leader))) {
+            cluster.transferLeadership(leader);
+          }
+          return cluster.status(leader).values().get("format.waitsFor").contains(why);
+        });
   }
 
   private static void awaitWrites(SteadyWriters writers) {
@@ -179,10 +178,9 @@ final class RollingUpgradeIT {
   private static void assertAlike(LocalCluster cluster) throws Exception {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
     List<Path> files = new ArrayList<>();
     for (String id : NODES) {
       files.add(cluster.stateFile(id));

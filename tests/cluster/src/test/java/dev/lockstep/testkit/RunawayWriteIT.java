@@ -148,12 +148,11 @@ final class RunawayWriteIT {
     statement.execute("CREATE TABLE event(n INT)");
     statement.setQueryTimeout(2);
     FutureTask<Void> inserts =
-        new FutureTask<>(
-            () -> {
-              while (true) {
-                statement.execute("INSERT INTO event VALUES (1)");
-              }
-            });
+        new FutureTask<>(() -> {
+          while (true) {
+            statement.execute("INSERT INTO event VALUES (1)");
+          }
+        });
     new Thread(inserts).start();
 
     execute("CREATE TRIGGER endless AFTER INSERT ON event BEGIN SELECT " + ENDLESS + "; END");

@@ -14,13 +14,12 @@ final class SameState {
   static void await(ProcessCluster cluster, Duration patience) {
     Awaitility.await()
         .atMost(patience)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                        .map(id -> cluster.status(id).map(s -> s.get("applied.digest")).orElse(id))
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.nodes().stream()
+                    .map(id -> cluster.status(id).map(s -> s.get("applied.digest")).orElse(id))
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   /** Stops all nodes and compares what they leave. */

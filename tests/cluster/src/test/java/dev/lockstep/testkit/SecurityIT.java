@@ -132,16 +132,15 @@ final class SecurityIT {
       // Again after a change of the leader, where statements are rightly logged by both.
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                lines.list.clear();
-                changeOnceAndBeDeniedTwice();
-                assertThat(lines.list)
-                    .map(ILoggingEvent::getMessage)
-                    .map(line -> line.substring(0, line.indexOf(' ')))
-                    .filteredOn(word -> !word.equals("login"))
-                    .containsExactly("change", "denied", "denied");
-              });
+          .untilAsserted(() -> {
+            lines.list.clear();
+            changeOnceAndBeDeniedTwice();
+            assertThat(lines.list)
+                .map(ILoggingEvent::getMessage)
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .filteredOn(word -> !word.equals("login"))
+                .containsExactly("change", "denied", "denied");
+          });
     } finally {
       audit.detachAppender(lines);
       audit.setLevel(null);

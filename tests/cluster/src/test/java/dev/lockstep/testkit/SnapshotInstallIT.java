@@ -70,9 +70,8 @@ final class SnapshotInstallIT {
         PATIENCE,
         () -> {
           write(5);
-          taken.forEach(
-              (id, indexes) ->
-                  snapshots(id).stream().filter(index -> index > known).forEach(indexes::add));
+          taken.forEach((id, indexes) ->
+              snapshots(id).stream().filter(index -> index > known).forEach(indexes::add));
           boolean enough = taken.values().stream().allMatch(indexes -> indexes.size() >= 3);
           return enough ? Optional.of(taken) : Optional.empty();
         });
@@ -151,19 +150,18 @@ final class SnapshotInstallIT {
     Path directory = cluster.databaseDirectory(id).resolve("log/snapshots");
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              List<Long> taken = snapshots(id);
-              if (taken.size() != 1 || Files.exists(directory.resolve("temp"))) {
-                return false;
-              }
-              boolean due = cluster.status(id).appliedIndex() - taken.get(0) >= RULES.entries();
-              if (due) {
-                // It is taken with the next entry.
-                write(1);
-              }
-              return !due;
-            });
+        .until(() -> {
+          List<Long> taken = snapshots(id);
+          if (taken.size() != 1 || Files.exists(directory.resolve("temp"))) {
+            return false;
+          }
+          boolean due = cluster.status(id).appliedIndex() - taken.get(0) >= RULES.entries();
+          if (due) {
+            // It is taken with the next entry.
+            write(1);
+          }
+          return !due;
+        });
     return directory.resolve("snapshot_" + snapshots(id).get(0)).resolve("state/data.db");
   }
 
@@ -210,13 +208,12 @@ final class SnapshotInstallIT {
     write(1);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                        .map(id -> cluster.status(id).values().get("applied.digest"))
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream()
+                    .map(id -> cluster.status(id).values().get("applied.digest"))
+                    .distinct()
+                    .count()
+                == 1);
     assertThat(cluster.running()).hasSize(3).allMatch(id -> cluster.status(id).healthy());
     // The first one was replaced: by the second, or by a later one if it was sent several.
     assertThat(cluster.stateFile(away).getParent())

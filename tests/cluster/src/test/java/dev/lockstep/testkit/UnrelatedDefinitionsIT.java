@@ -251,12 +251,11 @@ final class UnrelatedDefinitionsIT {
   @Test
   void writersOfOneCounterNeverFailDuringAMigration() throws Exception {
     Future<?> migrated =
-        inBackground(
-            () -> {
-              for (int i = 0; i < 20; i++) {
-                execute(migration, "ALTER TABLE apart ADD COLUMN note" + i + " TEXT");
-              }
-            });
+        inBackground(() -> {
+          for (int i = 0; i < 20; i++) {
+            execute(migration, "ALTER TABLE apart ADD COLUMN note" + i + " TEXT");
+          }
+        });
     List<Future<Integer>> writers = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       writers.add(clients.submit(() -> depositUntil(migrated)));
@@ -277,15 +276,14 @@ final class UnrelatedDefinitionsIT {
   void autocommitWriteWaitsForALockedRowWhileTheSchemaChanges(String change) throws Exception {
     execute(user, "SELECT balance FROM account WHERE id = 1 FOR UPDATE");
     Future<?> changed =
-        inBackground(
-            () -> {
-              for (int id = 1; id <= 100; id++) {
-                execute(migration, "INSERT INTO apart VALUES (" + id + ")");
-                execute(migration, change);
-                // The holder of the lock must not become idle for too long.
-                execute(user, "SELECT id FROM account WHERE id = 1");
-              }
-            });
+        inBackground(() -> {
+          for (int id = 1; id <= 100; id++) {
+            execute(migration, "INSERT INTO apart VALUES (" + id + ")");
+            execute(migration, change);
+            // The holder of the lock must not become idle for too long.
+            execute(user, "SELECT id FROM account WHERE id = 1");
+          }
+        });
 
     try (Connection writer = open(true)) {
       execute(writer, "SET lock_timeout = 1");
@@ -310,13 +308,12 @@ final class UnrelatedDefinitionsIT {
     Map<String, String> longBefore = longTransactionsOn(leader);
     CompletableFuture<Void> worked = new CompletableFuture<>();
     Future<?> migrated =
-        inBackground(
-            () -> {
-              do {
-                execute(migration, "CREATE TABLE fresh (id INT REFERENCES apart)");
-                execute(migration, "DROP TABLE fresh");
-              } while (!worked.isDone());
-            });
+        inBackground(() -> {
+          do {
+            execute(migration, "CREATE TABLE fresh (id INT REFERENCES apart)");
+            execute(migration, "DROP TABLE fresh");
+          } while (!worked.isDone());
+        });
     Future<Integer> writer = clients.submit(() -> depositUntil(worked));
     try (Statement job = user.createStatement()) {
       // On a slow machine, the job may keep the others waiting for longer than the default allows.
@@ -364,11 +361,10 @@ final class UnrelatedDefinitionsIT {
   }
 
   private Future<?> inBackground(Work work) {
-    return clients.submit(
-        () -> {
-          work.run();
-          return null;
-        });
+    return clients.submit(() -> {
+      work.run();
+      return null;
+    });
   }
 
   private static Connection open(boolean autoCommit) throws SQLException {

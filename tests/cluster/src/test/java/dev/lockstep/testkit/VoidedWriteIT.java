@@ -39,10 +39,8 @@ final class VoidedWriteIT {
       String url = cluster.jdbcUrl();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  Integer.parseInt(value(cluster, "n1", "format.agreed"))
-                      >= FirstFormat.VOIDED_WRITES);
+          .until(() ->
+              Integer.parseInt(value(cluster, "n1", "format.agreed")) >= FirstFormat.VOIDED_WRITES);
       assertThat(
               outcome(url, "CREATE TABLE tag (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE)"))
           .isEqualTo("ok");
@@ -68,13 +66,9 @@ final class VoidedWriteIT {
       assertThat(outcome(url, "INSERT INTO tag (name) VALUES ('c')")).isEqualTo("ok");
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.running().stream()
-                          .map(id -> cluster.status(id).digest())
-                          .distinct()
-                          .count()
-                      == 1);
+          .until(() ->
+              cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                  == 1);
       assertThat(value(cluster, added, "void.indexes").split(",")).hasSize(2);
       assertThat(cluster.running()).allMatch(id -> value(cluster, id, "rebuild.count").equals("0"));
     }

@@ -107,10 +107,9 @@ final class BinderBoundaryTest {
             .filter(type -> type.getName().startsWith(SQL) && !method.isConstructor())
             .filter(type -> !type.isEquivalentTo(TreeWalker.class))
             .flatMap(type -> type.getCodeUnits().stream())
-            .filter(
-                other ->
-                    other.getName().equals(method.getName())
-                        && other.getRawParameterTypes().equals(method.getRawParameterTypes()));
+            .filter(other ->
+                other.getName().equals(method.getName())
+                    && other.getRawParameterTypes().equals(method.getRawParameterTypes()));
     List<JavaCodeUnit> callers = new ArrayList<>();
     Stream.concat(Stream.of(method), overridden)
         .forEach(

@@ -35,15 +35,14 @@ final class ClassApi {
   /** Returns what has gone from this class in a later version, or has become abstract or final. */
   List<String> lostIn(ClassApi later) {
     List<String> losses = new ArrayList<>();
-    declarations.forEach(
-        (key, before) -> {
-          String now = later.declarations.get(key);
-          if (now == null) {
-            losses.add("gone: " + before);
-          } else if (!restriction(now).isEmpty() && !now.equals(before)) {
-            losses.add("restricted: " + now);
-          }
-        });
+    declarations.forEach((key, before) -> {
+      String now = later.declarations.get(key);
+      if (now == null) {
+        losses.add("gone: " + before);
+      } else if (!restriction(now).isEmpty() && !now.equals(before)) {
+        losses.add("restricted: " + now);
+      }
+    });
     return losses;
   }
 

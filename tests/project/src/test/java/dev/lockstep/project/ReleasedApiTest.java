@@ -65,15 +65,14 @@ final class ReleasedApiTest {
 
   private static List<String> incompatibleChanges(Map<String, ClassApi> record) {
     List<String> changes = new ArrayList<>();
-    record.forEach(
-        (name, released) -> {
-          ClassApi present = libraries.api(name);
-          released.lostIn(present).forEach(change -> changes.add(name + ": " + change));
-          // The record has only some members of a class that is not documented.
-          if (documented.contains(name)) {
-            released.demandedBy(present).forEach(change -> changes.add(name + ": " + change));
-          }
-        });
+    record.forEach((name, released) -> {
+      ClassApi present = libraries.api(name);
+      released.lostIn(present).forEach(change -> changes.add(name + ": " + change));
+      // The record has only some members of a class that is not documented.
+      if (documented.contains(name)) {
+        released.demandedBy(present).forEach(change -> changes.add(name + ": " + change));
+      }
+    });
     return changes;
   }
 
@@ -92,11 +91,10 @@ final class ReleasedApiTest {
 
   private static void writeRecord(Map<String, ClassApi> record) throws IOException {
     StringBuilder text = new StringBuilder("# The API that ReleasedApiTest keeps compatible.\n");
-    record.forEach(
-        (name, api) -> {
-          text.append(name).append('\n');
-          api.declarations().forEach(declaration -> text.append("  " + declaration + "\n"));
-        });
+    record.forEach((name, api) -> {
+      text.append(name).append('\n');
+      api.declarations().forEach(declaration -> text.append("  " + declaration + "\n"));
+    });
     Files.writeString(RECORD, text);
   }
 }

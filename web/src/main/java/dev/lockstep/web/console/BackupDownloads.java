@@ -45,14 +45,13 @@ final class BackupDownloads implements AutoCloseable {
     } finally {
       making.release();
     }
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeStringField("name", zipName(manifest));
-          json.writeNumberField("index", manifest.state().index());
-          json.writeNumberField("bytes", manifest.bytes());
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeStringField("name", zipName(manifest));
+      json.writeNumberField("index", manifest.state().index());
+      json.writeNumberField("bytes", manifest.bytes());
+      json.writeEndObject();
+    });
   }
 
   private BackupManifest make(Account account, InetSocketAddress node) throws IOException {
@@ -103,12 +102,11 @@ final class BackupDownloads implements AutoCloseable {
 
   /** Deletes the backups that nobody has downloaded. */
   void expire(long nanoTime) {
-    prepared.forEach(
-        (account, backup) -> {
-          if (nanoTime - backup.madeNanos() > KEEP_NANOS && prepared.remove(account, backup)) {
-            backup.directory().close();
-          }
-        });
+    prepared.forEach((account, backup) -> {
+      if (nanoTime - backup.madeNanos() > KEEP_NANOS && prepared.remove(account, backup)) {
+        backup.directory().close();
+      }
+    });
   }
 
   private void discard(Account account) {

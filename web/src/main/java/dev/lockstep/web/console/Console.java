@@ -89,16 +89,14 @@ public final class Console implements WebService {
     // The browser may know a zone that is too new for this Java.
     String timeZone =
         exchange.parameter("timeZone").filter(SessionOptions::isTimeZone).orElse("UTC");
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeBooleanField(
-              "development", demo != null && exchange.account().isOfFirstDatabase());
-          json.writeBooleanField("tls", cluster.usesTls());
-          json.writeStringField("driver", driver);
-          json.writeStringField("timeZone", timeZone);
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeBooleanField("development", demo != null && exchange.account().isOfFirstDatabase());
+      json.writeBooleanField("tls", cluster.usesTls());
+      json.writeStringField("driver", driver);
+      json.writeStringField("timeZone", timeZone);
+      json.writeEndObject();
+    });
   }
 
   private void history(WebExchange exchange) throws IOException, HttpException {
@@ -136,11 +134,10 @@ public final class Console implements WebService {
         ServerMessage.Done.class,
         new ChangeMember("", ChangeMember.Change.LEAD, successor, false),
         ANSWER_MILLIS);
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeEndObject();
+    });
   }
 
   private void compareContent(WebExchange exchange) throws IOException {
@@ -148,18 +145,17 @@ public final class Console implements WebService {
     ClusterComparison.Result result =
         new ClusterComparison(account.peerLogin(), account.database(), ANSWER_MILLIS)
             .run(poller(exchange).reachableNode());
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeBooleanField("same", result.same());
-          json.writeStringField("text", result.text());
-          json.writeObjectFieldStart("missing");
-          for (Map.Entry<String, String> node : result.missing().entrySet()) {
-            json.writeStringField(node.getKey(), node.getValue());
-          }
-          json.writeEndObject();
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeBooleanField("same", result.same());
+      json.writeStringField("text", result.text());
+      json.writeObjectFieldStart("missing");
+      for (Map.Entry<String, String> node : result.missing().entrySet()) {
+        json.writeStringField(node.getKey(), node.getValue());
+      }
+      json.writeEndObject();
+      json.writeEndObject();
+    });
   }
 
   @Override

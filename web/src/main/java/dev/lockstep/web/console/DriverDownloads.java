@@ -27,10 +27,8 @@ final class DriverDownloads {
   static void sendJar(WebExchange exchange) throws IOException, HttpException {
     Path jar =
         jar()
-            .orElseThrow(
-                () ->
-                    new HttpException(
-                        404, "NOT_FOUND", "the driver's jar is not on the class path"));
+            .orElseThrow(() ->
+                new HttpException(404, "NOT_FOUND", "the driver's jar is not on the class path"));
     send(
         exchange,
         jar.getFileName().toString(),

@@ -22,20 +22,19 @@ public final class FailoverDemo implements AutoCloseable {
   /** Responds with the state of the nodes and of the traffic. */
   public void report(WebExchange exchange) throws IOException {
     SampleTraffic latest = traffic;
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeObjectFieldStart("running");
-          for (String id : nodes.ids()) {
-            json.writeBooleanField(id, nodes.isRunning(id));
-          }
-          json.writeEndObject();
-          if (latest != null) {
-            json.writeFieldName("traffic");
-            latest.writeTo(json);
-          }
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeObjectFieldStart("running");
+      for (String id : nodes.ids()) {
+        json.writeBooleanField(id, nodes.isRunning(id));
+      }
+      json.writeEndObject();
+      if (latest != null) {
+        json.writeFieldName("traffic");
+        latest.writeTo(json);
+      }
+      json.writeEndObject();
+    });
   }
 
   public void startTraffic(WebExchange exchange) throws IOException {

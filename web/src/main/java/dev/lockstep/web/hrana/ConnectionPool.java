@@ -222,10 +222,9 @@ final class ConnectionPool implements AutoCloseable {
     synchronized (this) {
       expired =
           idle.stream()
-              .filter(
-                  entry ->
-                      nanoTime - entry.sinceNanoTime() > IDLE_MAX.toNanos()
-                          || !entry.connection().account().isValid())
+              .filter(entry ->
+                  nanoTime - entry.sinceNanoTime() > IDLE_MAX.toNanos()
+                      || !entry.connection().account().isValid())
               .toList();
       idle.removeAll(expired);
     }

@@ -38,12 +38,11 @@ public final class Hrana implements WebService {
   @Override
   public void addRoutes(Routes routes) {
     VERSIONS.forEach(version -> routes.getPublic("/" + version, Hrana::confirmVersion));
-    endpoints.forEach(
-        (path, handler) -> {
-          routes.post("/" + path, handler);
-          // Some clients append "/v3/…" to a URL that ends with a slash.
-          routes.post("//" + path, handler);
-        });
+    endpoints.forEach((path, handler) -> {
+      routes.post("/" + path, handler);
+      // Some clients append "/v3/…" to a URL that ends with a slash.
+      routes.post("//" + path, handler);
+    });
 
     routes.post("/api/cancel", this::cancel);
     routes.post("/api/split", Hrana::split);
@@ -116,12 +115,11 @@ public final class Hrana implements WebService {
 
   private void cancel(WebExchange exchange) throws HttpException, IOException {
     boolean found = running.cancel(exchange.account(), exchange.json().string("id"));
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeBooleanField("cancelled", found);
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeBooleanField("cancelled", found);
+      json.writeEndObject();
+    });
   }
 
   /**
@@ -130,16 +128,15 @@ public final class Hrana implements WebService {
    */
   private static void split(WebExchange exchange) throws HttpException, IOException {
     List<String> statements = StatementText.split(exchange.json().string("sql"), exchange.memory());
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("statements");
-          for (String statement : statements) {
-            json.writeString(statement);
-          }
-          json.writeEndArray();
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      json.writeArrayFieldStart("statements");
+      for (String statement : statements) {
+        json.writeString(statement);
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    });
   }
 
   @Override

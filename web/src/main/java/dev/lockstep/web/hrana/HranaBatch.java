@@ -56,10 +56,9 @@ record HranaBatch(List<Step> steps) {
   List<StatementText> texts(HranaStream stream) {
     Map<String, StatementText> scanned = new HashMap<>();
     return steps.stream()
-        .map(
-            step ->
-                scanned.computeIfAbsent(
-                    step.statement().sql().find(stream).orElse(""), StatementText::of))
+        .map(step ->
+            scanned.computeIfAbsent(
+                step.statement().sql().find(stream).orElse(""), StatementText::of))
         .toList();
   }
 

@@ -28,10 +28,9 @@ record SqlReference(String sql, long id) {
 
   String resolve(HranaStream stream) throws SQLException {
     return find(stream)
-        .orElseThrow(
-            () ->
-                new SQLException(
-                    "no SQL text is stored under the sql_id " + id,
-                    SqlState.INVALID_STATEMENT_NAME.code()));
+        .orElseThrow(() ->
+            new SQLException(
+                "no SQL text is stored under the sql_id " + id,
+                SqlState.INVALID_STATEMENT_NAME.code()));
   }
 }

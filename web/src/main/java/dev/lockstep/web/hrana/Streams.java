@@ -155,10 +155,9 @@ final class Streams {
     synchronized (this) {
       expired =
           parked.values().stream()
-              .filter(
-                  entry ->
-                      nanoTime - entry.sinceNanoTime() > limits.streamTimeout().toNanos()
-                          || !entry.stream().account().isValid())
+              .filter(entry ->
+                  nanoTime - entry.sinceNanoTime() > limits.streamTimeout().toNanos()
+                      || !entry.stream().account().isValid())
               .toList();
       parked.values().removeAll(expired);
     }

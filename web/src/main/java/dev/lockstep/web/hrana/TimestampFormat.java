@@ -30,10 +30,8 @@ public enum TimestampFormat {
     List<RawResult.Column> columns = result.columns();
     int[] timestamps =
         IntStream.range(0, columns.size())
-            .filter(
-                i ->
-                    ColumnType.of(columns.get(i).declaredType()).kind()
-                        == ColumnType.Kind.TIMESTAMP)
+            .filter(i ->
+                ColumnType.of(columns.get(i).declaredType()).kind() == ColumnType.Kind.TIMESTAMP)
             .toArray();
     return row -> {
       for (int i : timestamps) {

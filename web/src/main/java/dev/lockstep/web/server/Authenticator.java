@@ -135,14 +135,13 @@ final class Authenticator implements WebService {
   }
 
   private static void respond(WebExchange exchange, Map<String, String> fields) throws IOException {
-    exchange.respondJson(
-        json -> {
-          json.writeStartObject();
-          for (Map.Entry<String, String> field : fields.entrySet()) {
-            json.writeStringField(field.getKey(), field.getValue());
-          }
-          json.writeEndObject();
-        });
+    exchange.respondJson(json -> {
+      json.writeStartObject();
+      for (Map.Entry<String, String> field : fields.entrySet()) {
+        json.writeStringField(field.getKey(), field.getValue());
+      }
+      json.writeEndObject();
+    });
   }
 
   /** Returns the request's bearer token, or an empty string if there is no Authorization header. */

@@ -208,23 +208,22 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     if (!write.isDone()) {
       closeAfter(limits.transferTimeout());
     }
-    write.addListener(
-        done -> {
-          if (done.isSuccess() && keepAlive) {
-            current = null;
-            closeAfter(loggedIn ? KEEP_ALIVE : limits.headerTimeout());
-            advance();
-          } else if (!done.isSuccess() || (current != null && current.body().isComplete())) {
-            channel.close();
-          } else {
-            // Drain the request first: closing with unread input causes a TCP reset, and the client
-            // would lose the response.
-            dropInput();
-            channel.config().setAutoRead(true);
-            lingering = true;
-            closeAfter(limits.transferTimeout());
-          }
-        });
+    write.addListener(done -> {
+      if (done.isSuccess() && keepAlive) {
+        current = null;
+        closeAfter(loggedIn ? KEEP_ALIVE : limits.headerTimeout());
+        advance();
+      } else if (!done.isSuccess() || (current != null && current.body().isComplete())) {
+        channel.close();
+      } else {
+        // Drain the request first: closing with unread input causes a TCP reset, and the client
+        // would lose the response.
+        dropInput();
+        channel.config().setAutoRead(true);
+        lingering = true;
+        closeAfter(limits.transferTimeout());
+      }
+    });
   }
 
   private void dropInput() {

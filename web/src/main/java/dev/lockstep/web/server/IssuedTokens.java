@@ -51,9 +51,8 @@ final class IssuedTokens {
   }
 
   synchronized void expire(long nanoTime) {
-    tokensWhere(
-            grant ->
-                !grant.account().isValid() || nanoTime - grant.usedNanoTime() > idleMax.toNanos())
+    tokensWhere(grant ->
+            !grant.account().isValid() || nanoTime - grant.usedNanoTime() > idleMax.toNanos())
         .forEach(this::remove);
   }
 

@@ -82,10 +82,8 @@ final class ConsoleIT {
     long index = cluster.status(cluster.awaitLeader(PATIENCE)).appliedIndex();
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                    .allMatch(id -> cluster.status(id).appliedIndex() >= index));
+        .until(() ->
+            cluster.running().stream().allMatch(id -> cluster.status(id).appliedIndex() >= index));
     web = TestPorts.open(cluster);
   }
 

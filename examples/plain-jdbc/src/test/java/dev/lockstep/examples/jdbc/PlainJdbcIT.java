@@ -36,24 +36,22 @@ final class PlainJdbcIT {
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate("CREATE TABLE t (x INTEGER CHECK (x > 0))");
 
-      assertThatThrownBy(
-              () ->
-                  Transaction.run(
-                      connection,
-                      () -> {
-                        statement.executeUpdate("INSERT INTO t VALUES (1)");
-                        return statement.executeUpdate("INSERT INTO t VALUES (0)");
-                      }))
+      assertThatThrownBy(() ->
+              Transaction.run(
+                  connection,
+                  () -> {
+                    statement.executeUpdate("INSERT INTO t VALUES (1)");
+                    return statement.executeUpdate("INSERT INTO t VALUES (0)");
+                  }))
           .hasFieldOrPropertyWithValue("SQLState", "23514");
 
-      assertThatThrownBy(
-              () ->
-                  Transaction.run(
-                      connection,
-                      () -> {
-                        statement.executeUpdate("INSERT INTO t VALUES (1)");
-                        throw new IllegalStateException();
-                      }))
+      assertThatThrownBy(() ->
+              Transaction.run(
+                  connection,
+                  () -> {
+                    statement.executeUpdate("INSERT INTO t VALUES (1)");
+                    throw new IllegalStateException();
+                  }))
           .isInstanceOf(IllegalStateException.class);
 
       assertThat(connection.getAutoCommit()).isTrue();

@@ -50,16 +50,15 @@ final class Proof {
       acknowledged.add(receipt.reference());
       checkReceipt(receipt, found.get(receipt.reference()));
     }
-    found.forEach(
-        (reference, order) -> {
-          if (order.total().compareTo(order.sumOfLines()) != 0) {
-            faults.add(
-                "%s: total %s, lines %s".formatted(reference, order.total(), order.sumOfLines()));
-          }
-          if (!acknowledged.contains(reference) && !outcomeUnknown.contains(reference)) {
-            faults.add(reference + ": in the file, but nobody was told so");
-          }
-        });
+    found.forEach((reference, order) -> {
+      if (order.total().compareTo(order.sumOfLines()) != 0) {
+        faults.add(
+            "%s: total %s, lines %s".formatted(reference, order.total(), order.sumOfLines()));
+      }
+      if (!acknowledged.contains(reference) && !outcomeUnknown.contains(reference)) {
+        faults.add(reference + ": in the file, but nobody was told so");
+      }
+    });
     return found.size();
   }
 

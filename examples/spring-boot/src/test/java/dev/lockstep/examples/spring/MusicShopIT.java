@@ -111,13 +111,12 @@ final class MusicShopIT {
     assertThat(strings(leader, calls + " '%FROM artist %'")).containsExactly(before);
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              String follower = "?targetServerType=preferFollower&readOnly=true";
-              try (Connection other = DriverManager.getConnection(LOCKSTEP.jdbcUrl() + follower)) {
-                return !strings(other, calls + " '%FROM artist %'").get(0).equals("0");
-              }
-            });
+        .until(() -> {
+          String follower = "?targetServerType=preferFollower&readOnly=true";
+          try (Connection other = DriverManager.getConnection(LOCKSTEP.jdbcUrl() + follower)) {
+            return !strings(other, calls + " '%FROM artist %'").get(0).equals("0");
+          }
+        });
   }
 
   @Test

@@ -52,9 +52,8 @@ final class GeneratedConditions implements SqlParameterSource {
     boolean generated = original.getClass().getName().startsWith("org.springframework.data.");
     return (generated ? ANY : QUOTED)
         .matcher(sql)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(found.group(1) + correct(found.group(2), found.group(3))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(found.group(1) + correct(found.group(2), found.group(3))));
   }
 
   private String correct(String operator, String operand) {

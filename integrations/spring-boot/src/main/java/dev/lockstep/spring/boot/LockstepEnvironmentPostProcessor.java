@@ -131,12 +131,11 @@ public final class LockstepEnvironmentPostProcessor
     if (hasQuartz) {
       driverProperties.put("requireRollback", "true");
     }
-    driverProperties.forEach(
-        (name, value) -> {
-          if (!url.contains("?" + name + "=") && !url.contains("&" + name + "=")) {
-            defaults.put(LockstepUrl.OF_POOL + name, value);
-          }
-        });
+    driverProperties.forEach((name, value) -> {
+      if (!url.contains("?" + name + "=") && !url.contains("&" + name + "=")) {
+        defaults.put(LockstepUrl.OF_POOL + name, value);
+      }
+    });
     return defaults;
   }
 }

@@ -73,12 +73,11 @@ final class SpringDataDialect extends AbstractDialect implements JdbcDialect {
 
   private static boolean counts(Select select) {
     List<String> functions = new ArrayList<>();
-    select.visit(
-        segment -> {
-          if (segment instanceof SimpleFunction function) {
-            functions.add(function.getFunctionName());
-          }
-        });
+    select.visit(segment -> {
+      if (segment instanceof SimpleFunction function) {
+        functions.add(function.getFunctionName());
+      }
+    });
     return functions.contains("COUNT");
   }
 

@@ -104,12 +104,11 @@ final class ProceduresIT {
   void callsArePartOfTheTransaction() {
     application
         .getBean(TransactionTemplate.class)
-        .executeWithoutResult(
-            transaction -> {
-              accounts.credit(1);
-              assertThat(accounts.above(100)).containsExactly(1);
-              transaction.setRollbackOnly();
-            });
+        .executeWithoutResult(transaction -> {
+          accounts.credit(1);
+          assertThat(accounts.above(100)).containsExactly(1);
+          transaction.setRollbackOnly();
+        });
 
     assertThat(accounts.findById(1).orElseThrow().balance).isEqualByComparingTo("100");
   }

@@ -210,12 +210,11 @@ class SpringBootIT {
     int attempts = counters.attempts();
     try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = other.createStatement()) {
-      counters.increment(
-          () -> {
-            if (counters.attempts() == attempts + 1) {
-              update(statement);
-            }
-          });
+      counters.increment(() -> {
+        if (counters.attempts() == attempts + 1) {
+          update(statement);
+        }
+      });
     }
     assertThat(counters.attempts() - attempts).isGreaterThan(1);
     assertThat(counters.read().n()).isEqualTo(before + 11);
@@ -240,13 +239,12 @@ class SpringBootIT {
       for (int writer = 0; writer < 4; writer++) {
         String name = "w" + writer + "-";
         writers.add(
-            executor.submit(
-                () -> {
-                  for (int i = 0; i < 100; i++) {
-                    counters.enter(name + i);
-                    entered.add(name + i);
-                  }
-                }));
+            executor.submit(() -> {
+              for (int i = 0; i < 100; i++) {
+                counters.enter(name + i);
+                entered.add(name + i);
+              }
+            }));
       }
       await().atMost(PATIENCE).until(() -> entered.size() > 40);
       cluster.kill(cluster.awaitLeader(PATIENCE));

@@ -51,11 +51,9 @@ class SpringIsolationIT {
         shop.getBean("lockstepReplicaMetrics", MeterBinder.class).bindTo(meters);
         await()
             .atMost(PATIENCE)
-            .until(
-                () ->
-                    shop.getBean(Artists.class).count() == 0
-                        && meters.get("lockstep.replica.reads.local").functionCounter().count()
-                            > 0);
+            .until(() ->
+                shop.getBean(Artists.class).count() == 0
+                    && meters.get("lockstep.replica.reads.local").functionCounter().count() > 0);
 
         assertThat(seesLaterCommit(shop, TransactionDefinition.ISOLATION_SERIALIZABLE, 1))
             .isFalse();
@@ -73,11 +71,10 @@ class SpringIsolationIT {
     reading.setReadOnly(true);
     TransactionTemplate writing = new TransactionTemplate(manager);
     writing.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    return reading.execute(
-        status -> {
-          long before = artists.count();
-          writing.executeWithoutResult(inner -> artists.save(new Artist("No. " + fame, fame)));
-          return artists.count() > before;
-        });
+    return reading.execute(status -> {
+      long before = artists.count();
+      writing.executeWithoutResult(inner -> artists.save(new Artist("No. " + fame, fame)));
+      return artists.count() > before;
+    });
   }
 }

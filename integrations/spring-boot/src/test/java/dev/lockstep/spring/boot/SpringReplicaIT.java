@@ -97,11 +97,10 @@ class SpringReplicaIT {
     double before = localReads();
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              assertThat(read.get()).isEqualTo(expected);
-              return localReads() > before;
-            });
+        .until(() -> {
+          assertThat(read.get()).isEqualTo(expected);
+          return localReads() > before;
+        });
   }
 
   private double localReads() {

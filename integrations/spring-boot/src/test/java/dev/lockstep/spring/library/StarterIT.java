@@ -135,24 +135,22 @@ final class StarterIT {
 
     assertLocks(() -> books.findForWriteByTitle("a"));
     assertLocks(() -> books.findForReadByTitle("a"));
-    assertLocks(
-        () ->
-            assertThat(books.findForWriteByTitleNotNull(PageRequest.of(0, 1)).getTotalElements())
-                .isEqualTo(2));
+    assertLocks(() ->
+        assertThat(books.findForWriteByTitleNotNull(PageRequest.of(0, 1)).getTotalElements())
+            .isEqualTo(2));
   }
 
   private void assertLocks(Runnable query) {
     Runnable byTemplate = () -> jdbc.queryForList("SELECT id FROM book FOR UPDATE NOWAIT");
-    inNewTransaction(
-        () -> {
-          query.run();
-          for (Runnable rival : List.of(byTemplate, books::lockAllAtOnce)) {
-            assertThatThrownBy(() -> inNewTransaction(rival))
-                .isInstanceOf(CannotAcquireLockException.class)
-                .cause()
-                .hasFieldOrPropertyWithValue("SQLState", "55P03");
-          }
-        });
+    inNewTransaction(() -> {
+      query.run();
+      for (Runnable rival : List.of(byTemplate, books::lockAllAtOnce)) {
+        assertThatThrownBy(() -> inNewTransaction(rival))
+            .isInstanceOf(CannotAcquireLockException.class)
+            .cause()
+            .hasFieldOrPropertyWithValue("SQLState", "55P03");
+      }
+    });
     inNewTransaction(byTemplate);
   }
 
@@ -267,11 +265,10 @@ final class StarterIT {
             "opens",
             loan.opens());
     assertThat(values)
-        .allSatisfy(
-            (name, value) ->
-                assertThat(aggregates.count(query(where(name).is(value)), Loan.class))
-                    .as(name)
-                    .isOne());
+        .allSatisfy((name, value) ->
+            assertThat(aggregates.count(query(where(name).is(value)), Loan.class))
+                .as(name)
+                .isOne());
   }
 
   private List<Book> save(String... titles) {

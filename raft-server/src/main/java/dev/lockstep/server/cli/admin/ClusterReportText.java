@@ -40,14 +40,13 @@ public final class ClusterReportText {
     report
         .main()
         .passAgeMillis()
-        .ifPresent(
-            millis ->
-                lines.addAll(
-                    List.of(
-                        "",
-                        "The last complete comparison of the nodes ended "
-                            + Units.duration(millis / 1_000)
-                            + " ago.")));
+        .ifPresent(millis ->
+            lines.addAll(
+                List.of(
+                    "",
+                    "The last complete comparison of the nodes ended "
+                        + Units.duration(millis / 1_000)
+                        + " ago.")));
     List<Problem> problems = report.problems();
     if (!problems.isEmpty()) {
       lines.add("");
@@ -239,15 +238,14 @@ public final class ClusterReportText {
   private static String quoted(String text) {
     StringBuilder json = new StringBuilder("\"");
     text.chars()
-        .forEach(
-            character -> {
-              if (character < ' ') {
-                json.append("\\u%04x".formatted(character));
-              } else {
-                json.append(character == '"' || character == '\\' ? "\\" : "");
-                json.append((char) character);
-              }
-            });
+        .forEach(character -> {
+          if (character < ' ') {
+            json.append("\\u%04x".formatted(character));
+          } else {
+            json.append(character == '"' || character == '\\' ? "\\" : "");
+            json.append((char) character);
+          }
+        });
     return json.append('"').toString();
   }
 }

@@ -55,14 +55,9 @@ public final class ResetClockCommand implements Callable<Integer> {
               Addresses.parse(spec.commandLine(), address),
               ANSWER_MILLIS,
               spec.commandLine().getErr());
-      LeaderWait.repeat(
-          () ->
-              LeaderCall.ask(
-                  found.login(),
-                  List.of(found.node()),
-                  Done.class,
-                  new ResetClock(),
-                  ANSWER_MILLIS));
+      LeaderWait.repeat(() ->
+          LeaderCall.ask(
+              found.login(), List.of(found.node()), Done.class, new ResetClock(), ANSWER_MILLIS));
       spec.commandLine().getOut().println("the time of the database is that of the nodes again");
       return ExitCodes.OK;
     } catch (IOException e) {

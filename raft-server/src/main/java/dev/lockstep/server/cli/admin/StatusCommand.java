@@ -140,12 +140,10 @@ public final class StatusCommand implements Callable<Integer> {
       List<Topology.Member> members, List<InetSocketAddress> given) {
     return given.stream()
         .map(address -> new Topology.Member("", address.getHostString(), address.getPort()))
-        .filter(
-            node ->
-                members.stream()
-                    .noneMatch(
-                        member ->
-                            member.host().equals(node.host()) && member.port() == node.port()))
+        .filter(node ->
+            members.stream()
+                .noneMatch(
+                    member -> member.host().equals(node.host()) && member.port() == node.port()))
         .toList();
   }
 }

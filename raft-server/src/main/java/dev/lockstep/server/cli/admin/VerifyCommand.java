@@ -66,11 +66,8 @@ public final class VerifyCommand implements Callable<Integer> {
       Map<String, String> missing = outcome.missing();
       out.println(outcome.text());
       out.flush();
-      missing.forEach(
-          (node, why) ->
-              spec.commandLine()
-                  .getErr()
-                  .println("lockstep: " + node + " was not compared: " + why));
+      missing.forEach((node, why) ->
+          spec.commandLine().getErr().println("lockstep: " + node + " was not compared: " + why));
       if (!outcome.same()) {
         return ExitCodes.FAILED;
       }

@@ -92,38 +92,31 @@ public final class Settings implements IDefaultValueProvider {
       CommandLine command, Map<String, String> environment) {
     Map<String, Setting> settings = new HashMap<>();
     new TreeMap<>(environment)
-        .forEach(
-            (variable, value) -> {
-              if (!variable.startsWith(PREFIX) || value.isBlank()) {
-                return;
-              }
-              String option =
-                  "--"
-                      + variable
-                          .substring(PREFIX.length())
-                          .toLowerCase(Locale.ROOT)
-                          .replace('_', '-');
-              if (ArgumentEncoding.isDoubtful(value)) {
-                throw new ParameterException(
-                    command,
-                    "variable "
-                        + variable
-                        + " of the environment was not understood: "
-                        + ArgumentEncoding.ADVICE);
-              }
-              if (isSetting(command, option)) {
-                settings.put(
-                    option,
-                    new Setting(value.strip(), "variable " + variable + " of the environment"));
-              } else if (!OF_OTHERS.contains(variable)
-                  && !OF_KUBERNETES.matcher(variable).matches()) {
-                throw unknown(
-                    command,
-                    "variable " + variable + " of the environment",
-                    option,
-                    Settings::variable);
-              }
-            });
+        .forEach((variable, value) -> {
+          if (!variable.startsWith(PREFIX) || value.isBlank()) {
+            return;
+          }
+          String option =
+              "--" + variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-');
+          if (ArgumentEncoding.isDoubtful(value)) {
+            throw new ParameterException(
+                command,
+                "variable "
+                    + variable
+                    + " of the environment was not understood: "
+                    + ArgumentEncoding.ADVICE);
+          }
+          if (isSetting(command, option)) {
+            settings.put(
+                option, new Setting(value.strip(), "variable " + variable + " of the environment"));
+          } else if (!OF_OTHERS.contains(variable) && !OF_KUBERNETES.matcher(variable).matches()) {
+            throw unknown(
+                command,
+                "variable " + variable + " of the environment",
+                option,
+                Settings::variable);
+          }
+        });
     return settings;
   }
 
@@ -131,20 +124,19 @@ public final class Settings implements IDefaultValueProvider {
     Map<String, Setting> settings = new HashMap<>();
     try {
       SettingsFile.read(file)
-          .forEach(
-              (name, setting) -> {
-                String option = "--" + name;
-                if (!isSetting(command, option) || option.equals(FLAG)) {
-                  throw unknown(
-                      command,
-                      setting.origin() + ": '" + name + "'",
-                      option,
-                      nearest -> nearest.substring(2));
-                }
-                if (!setting.value().isEmpty()) {
-                  settings.put(option, setting);
-                }
-              });
+          .forEach((name, setting) -> {
+            String option = "--" + name;
+            if (!isSetting(command, option) || option.equals(FLAG)) {
+              throw unknown(
+                  command,
+                  setting.origin() + ": '" + name + "'",
+                  option,
+                  nearest -> nearest.substring(2));
+            }
+            if (!setting.value().isEmpty()) {
+              settings.put(option, setting);
+            }
+          });
     } catch (IOException e) {
       throw new ParameterException(command, e.getMessage(), e);
     }
@@ -213,11 +205,10 @@ public final class Settings implements IDefaultValueProvider {
     List<String> quoted =
         settings(refused.getCommandLine())
             .filter(option -> isQuoted(refused.getMessage(), option, parsed))
-            .map(
-                option ->
-                    parsed.hasMatchedOption(option)
-                        ? ""
-                        : option.longestName().substring(2) + " at " + setting(option).origin())
+            .map(option ->
+                parsed.hasMatchedOption(option)
+                    ? ""
+                    : option.longestName().substring(2) + " at " + setting(option).origin())
             .toList();
     return quoted.size() == 1 ? quoted.get(0) : "";
   }
@@ -230,10 +221,9 @@ public final class Settings implements IDefaultValueProvider {
     return values.stream()
         .flatMap(value -> Stream.of(value.split(",")))
         .filter(value -> !value.isBlank())
-        .anyMatch(
-            value ->
-                Pattern.compile("(?<![\\w.-])" + Pattern.quote(value) + "(?![\\w-])")
-                    .matcher(message)
-                    .find());
+        .anyMatch(value ->
+            Pattern.compile("(?<![\\w.-])" + Pattern.quote(value) + "(?![\\w-])")
+                .matcher(message)
+                .find());
   }
 }

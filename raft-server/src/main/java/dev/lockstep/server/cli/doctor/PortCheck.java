@@ -45,11 +45,9 @@ final class PortCheck {
     Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
     members.stream()
         .filter(member -> !downNodes.contains(member.id()))
-        .forEach(
-            member ->
-                owners.put(
-                    InetSocketAddress.createUnresolved(member.host(), member.raftPort()),
-                    member.id()));
+        .forEach(member ->
+            owners.put(
+                InetSocketAddress.createUnresolved(member.host(), member.raftPort()), member.id()));
     boolean all = true;
     for (Map.Entry<InetSocketAddress, String> attempt :
         PeerPorts.attempt(List.copyOf(owners.keySet())).entrySet()) {

@@ -57,14 +57,13 @@ public final class SettingsCommand implements Callable<Integer> {
     if (markdown) {
       out.println("| setting | default | |");
       out.println("|---|---|---|");
-      settings.forEach(
-          option ->
-              out.println(
-                  "| `%s` | %s | %s |"
-                      .formatted(
-                          name(option),
-                          value(option).isEmpty() ? "" : "`" + value(option) + "`",
-                          description(option).replace("|", "\\|"))));
+      settings.forEach(option ->
+          out.println(
+              "| `%s` | %s | %s |"
+                  .formatted(
+                      name(option),
+                      value(option).isEmpty() ? "" : "`" + value(option) + "`",
+                      description(option).replace("|", "\\|"))));
     } else {
       out.print(HEADER);
       settings.forEach(option -> print(option, out));

@@ -137,10 +137,8 @@ final class WebFlags {
       throws NodeStartException, TlsException {
     WebProvider provider =
         WebProvider.find()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the web port needs lockstep-web on the class path"));
+            .orElseThrow(() ->
+                new IllegalArgumentException("the web port needs lockstep-web on the class path"));
     try {
       WebProvider.OpenPort port = provider.open(options, nodes, authority);
       LoggerFactory.getLogger(WebFlags.class).info("the web port is at {}", port.uri());

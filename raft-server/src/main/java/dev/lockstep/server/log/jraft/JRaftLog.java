@@ -479,12 +479,11 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   private void takeDueSnapshot(boolean coversSlowEntries) {
-    snapshot(
-        failure -> {
-          if (failure == null && coversSlowEntries) {
-            tasks.submit(ignored -> {}, node::dropFirstEntry);
-          }
-        });
+    snapshot(failure -> {
+      if (failure == null && coversSlowEntries) {
+        tasks.submit(ignored -> {}, node::dropFirstEntry);
+      }
+    });
   }
 
   @Override

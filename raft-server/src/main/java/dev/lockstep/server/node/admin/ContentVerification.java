@@ -80,14 +80,13 @@ public final class ContentVerification {
     }
     StringBuilder text = new StringBuilder("the content differs at index " + index + ":");
     read(place, 1, true)
-        .forEach(
-            (node, row) ->
-                text.append(System.lineSeparator())
-                    .append("  ")
-                    .append(node)
-                    .append(": table ")
-                    .append(row.table())
-                    .append(row.rows() == 0 ? " has no more rows" : ", row " + row.text()));
+        .forEach((node, row) ->
+            text.append(System.lineSeparator())
+                .append("  ")
+                .append(node)
+                .append(": table ")
+                .append(row.table())
+                .append(row.rows() == 0 ? " has no more rows" : ", row " + row.text()));
     return text.toString();
   }
 

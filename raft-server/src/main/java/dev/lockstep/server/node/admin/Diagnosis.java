@@ -40,9 +40,8 @@ public final class Diagnosis {
     client
         .ask(AdminResponse.StatusReport.class, new AdminRequest.Diagnose())
         .values()
-        .forEach(
-            (name, part) ->
-                files.computeIfAbsent(whole(name), file -> new StringBuilder()).append(part));
+        .forEach((name, part) ->
+            files.computeIfAbsent(whole(name), file -> new StringBuilder()).append(part));
     return files;
   }
 

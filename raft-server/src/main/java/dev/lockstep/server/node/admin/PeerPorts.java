@@ -74,16 +74,15 @@ public final class PeerPorts {
     StringBuilder text = new StringBuilder();
     try {
       attempt(List.copyOf(owners.keySet()))
-          .forEach(
-              (address, why) ->
-                  text.append(owners.get(address))
-                      .append(' ')
-                      .append(address.getHostString())
-                      .append(':')
-                      .append(address.getPort())
-                      .append(' ')
-                      .append(why.isEmpty() ? REACHED : why)
-                      .append('\n'));
+          .forEach((address, why) ->
+              text.append(owners.get(address))
+                  .append(' ')
+                  .append(address.getHostString())
+                  .append(':')
+                  .append(address.getPort())
+                  .append(' ')
+                  .append(why.isEmpty() ? REACHED : why)
+                  .append('\n'));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

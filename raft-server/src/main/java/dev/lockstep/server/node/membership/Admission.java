@@ -243,13 +243,12 @@ public final class Admission {
         .filter(member -> member.id().equals(chosen.leader()))
         .map(member -> LeaderCall.address(member.host(), member.clientPort()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "cluster "
-                        + chosen.cluster()
-                        + " has no leader. It needs a majority of its members with their data:"
-                        + " start them, and check that their volumes are mounted"));
+        .orElseThrow(() ->
+            new IOException(
+                "cluster "
+                    + chosen.cluster()
+                    + " has no leader. It needs a majority of its members with their data:"
+                    + " start them, and check that their volumes are mounted"));
   }
 
   /**

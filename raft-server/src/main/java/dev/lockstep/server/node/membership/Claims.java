@@ -62,11 +62,10 @@ public final class Claims {
     // An empty incarnation claims nothing: two empty disks of three list the third node so.
     boolean listsAnotherDisk =
         said.members().stream()
-            .anyMatch(
-                member ->
-                    member.id().equals(own.node())
-                        && !member.incarnation().isEmpty()
-                        && !member.incarnation().equals(own.incarnation()));
+            .anyMatch(member ->
+                member.id().equals(own.node())
+                    && !member.incarnation().isEmpty()
+                    && !member.incarnation().equals(own.incarnation()));
     boolean isLiving = said.version() > 0 && !said.leader().isEmpty();
     // An operator has asked for a restored or recovered history, and its ancestor may still run.
     boolean isFounder =

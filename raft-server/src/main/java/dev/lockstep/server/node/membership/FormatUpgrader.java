@@ -173,12 +173,11 @@ public final class FormatUpgrader implements InitialFormat {
     reads.put(config.node(), config.formatMax());
     statuses
         .ask()
-        .forEach(
-            (id, status) -> {
-              if (status.isFrom(id, members.identity().clusterId())) {
-                reads.put(id, status.format());
-              }
-            });
+        .forEach((id, status) -> {
+          if (status.isFrom(id, members.identity().clusterId())) {
+            reads.put(id, status.format());
+          }
+        });
     return reads;
   }
 }

@@ -81,9 +81,8 @@ public final class Lineage implements ClusterIdentityCheck {
         members.stream()
             .map(ClusterMember::incarnation)
             .filter(incarnation -> !incarnation.isEmpty())
-            .map(
-                incarnation ->
-                    incarnation.substring(0, Math.min(PREFIX_LENGTH, incarnation.length())))
+            .map(incarnation ->
+                incarnation.substring(0, Math.min(PREFIX_LENGTH, incarnation.length())))
             .limit(COUNT_MAX);
     return Stream.concat(
             history.id().isEmpty() ? Stream.empty() : Stream.of(HISTORY + history.id()),

@@ -250,10 +250,9 @@ public final class MemberChanges implements Membership {
   /** Returns the current Raft configuration, or throws if this node is not the leader. */
   private LogMembers counted() throws MemberChangeException {
     return log.members()
-        .orElseThrow(
-            () ->
-                new MemberChangeException(
-                    new LogFailure(Kind.NOT_LEADER, "this node does not lead any more")));
+        .orElseThrow(() ->
+            new MemberChangeException(
+                new LogFailure(Kind.NOT_LEADER, "this node does not lead any more")));
   }
 
   /**
@@ -428,17 +427,16 @@ public final class MemberChanges implements Membership {
 
   private PeerStatus statusThere(ClusterMember member) throws MemberChangeException {
     return PeerStatuses.ask(config.login(), member.id(), member.host(), member.clientPort())
-        .orElseThrow(
-            () ->
-                new MemberChangeException(
-                    member.id()
-                        + " does not answer at "
-                        + member.host()
-                        + ":"
-                        + member.clientPort()
-                        + ", asked by "
-                        + config.node()
-                        + ": is it started, and reachable from here by this address?"));
+        .orElseThrow(() ->
+            new MemberChangeException(
+                member.id()
+                    + " does not answer at "
+                    + member.host()
+                    + ":"
+                    + member.clientPort()
+                    + ", asked by "
+                    + config.node()
+                    + ": is it started, and reachable from here by this address?"));
   }
 
   /**

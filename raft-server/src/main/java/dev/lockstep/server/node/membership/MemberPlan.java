@@ -102,13 +102,12 @@ sealed interface MemberPlan {
   /** Whether the Raft configuration matches the replicated member list. */
   static boolean isSettled(List<ClusterMember> agreed, LogMembers present) {
     return agreed.stream()
-            .allMatch(
-                member ->
-                    switch (member.role()) {
-                      case VOTER -> present.voters().contains(address(member));
-                      case LEARNER -> present.contains(address(member));
-                      case LEAVING -> false;
-                    })
+            .allMatch(member ->
+                switch (member.role()) {
+                  case VOTER -> present.voters().contains(address(member));
+                  case LEARNER -> present.contains(address(member));
+                  case LEAVING -> false;
+                })
         && unlisted(agreed, present).isEmpty();
   }
 

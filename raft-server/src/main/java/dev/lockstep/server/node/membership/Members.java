@@ -190,10 +190,9 @@ public final class Members implements ReplicaListener {
     boolean agreed =
         known.version() > 0
             && known.members().stream()
-                .anyMatch(
-                    member ->
-                        member.id().equals(config.node())
-                            && member.incarnation().equals(identity().incarnation()));
+                .anyMatch(member ->
+                    member.id().equals(config.node())
+                        && member.incarnation().equals(identity().incarnation()));
     if (identity().joined() || agreed || isReplacedIn(known)) {
       return Optional.empty();
     }
@@ -239,10 +238,9 @@ public final class Members implements ReplicaListener {
   private boolean mayBeNeeded() {
     return rowIn(list).isPresent()
         && answers(others()).stream()
-            .allMatch(
-                known ->
-                    known.leader().isEmpty()
-                        && known.members().stream().anyMatch(m -> m.id().equals(config.node())));
+            .allMatch(known ->
+                known.leader().isEmpty()
+                    && known.members().stream().anyMatch(m -> m.id().equals(config.node())));
   }
 
   /** Collects the member lists of the peers that respond and belong to this cluster. */
@@ -578,11 +576,10 @@ public final class Members implements ReplicaListener {
   List<ClusterMember> withOwnAddress() {
     Member self = self();
     return list.members().stream()
-        .map(
-            member ->
-                identity().is(member.id(), member.incarnation())
-                    ? member.at(self.host(), self.raftPort(), self.clientPort())
-                    : member)
+        .map(member ->
+            identity().is(member.id(), member.incarnation())
+                ? member.at(self.host(), self.raftPort(), self.clientPort())
+                : member)
         .toList();
   }
 

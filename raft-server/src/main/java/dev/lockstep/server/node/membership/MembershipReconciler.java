@@ -167,14 +167,13 @@ public final class MembershipReconciler implements AutoCloseable {
    */
   private static Optional<String> olderCopy(Map<String, String> values) {
     return Optional.ofNullable(values.get("log.lost"))
-        .map(
-            had ->
-                "its data directory seems to be restored from a copy: the log ends at index "
-                    + values.get("log.last")
-                    + ", but this node had entries up to index "
-                    + had
-                    + ". It gets them from the other nodes, and cannot vote for a node without"
-                    + " them");
+        .map(had ->
+            "its data directory seems to be restored from a copy: the log ends at index "
+                + values.get("log.last")
+                + ", but this node had entries up to index "
+                + had
+                + ". It gets them from the other nodes, and cannot vote for a node without"
+                + " them");
   }
 
   private void run() {
@@ -328,11 +327,10 @@ public final class MembershipReconciler implements AutoCloseable {
           members.identity().clusterId(),
           list ->
               list.members().stream()
-                  .map(
-                      member ->
-                          member.incarnation().isEmpty() && learnt.containsKey(member.id())
-                              ? member.born(learnt.get(member.id()))
-                              : member)
+                  .map(member ->
+                      member.incarnation().isEmpty() && learnt.containsKey(member.id())
+                          ? member.born(learnt.get(member.id()))
+                          : member)
                   .toList());
     }
     return stranger;
@@ -559,13 +557,11 @@ public final class MembershipReconciler implements AutoCloseable {
     log.describe(own);
     all.put(config.node(), PeerStatus.parse(own));
     Map<String, Long> last = new HashMap<>();
-    all.forEach(
-        (id, status) -> {
-          if (status.belongsTo(members.identity().clusterId())
-              && status.lastLogIndex().isPresent()) {
-            last.put(id, status.lastLogIndex().getAsLong());
-          }
-        });
+    all.forEach((id, status) -> {
+      if (status.belongsTo(members.identity().clusterId()) && status.lastLogIndex().isPresent()) {
+        last.put(id, status.lastLogIndex().getAsLong());
+      }
+    });
     return last;
   }
 

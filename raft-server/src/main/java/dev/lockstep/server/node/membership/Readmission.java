@@ -109,9 +109,8 @@ public final class Readmission {
   public List<Member> others() {
     return known.members().stream()
         .filter(member -> !member.id().equals(members.identity().node()))
-        .map(
-            member ->
-                new Member(member.id(), member.host(), member.raftPort(), member.clientPort()))
+        .map(member ->
+            new Member(member.id(), member.host(), member.raftPort(), member.clientPort()))
         .toList();
   }
 

@@ -73,10 +73,9 @@ final class ClusterCatalog {
     CompletableFuture<ServerMessage.Failure> done = new CompletableFuture<>();
     database
         .log()
-        .readIndex(
-            (index, failure) ->
-                done.complete(
-                    failure == null ? database.unavailable() : database.failureOfRead(failure)));
+        .readIndex((index, failure) ->
+            done.complete(
+                failure == null ? database.unavailable() : database.failureOfRead(failure)));
     return done;
   }
 
@@ -105,12 +104,11 @@ final class ClusterCatalog {
 
   private List<Map<String, String>> statuses(Map<String, PeerStatus> answers) {
     List<Map<String, String>> statuses = new ArrayList<>();
-    answers.forEach(
-        (node, status) -> {
-          if (status.isFrom(node, first.members().identity().clusterId())) {
-            statuses.add(status.values());
-          }
-        });
+    answers.forEach((node, status) -> {
+      if (status.isFrom(node, first.members().identity().clusterId())) {
+        statuses.add(status.values());
+      }
+    });
     statuses.add(0, first.latest().status().values());
     return statuses;
   }

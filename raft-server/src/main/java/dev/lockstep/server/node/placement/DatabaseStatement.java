@@ -175,11 +175,10 @@ final class DatabaseStatement {
         LAG_NANOS,
         () ->
             catalog.statuses().stream()
-                .allMatch(
-                    status ->
-                        DatabaseSummary.catalogVersion(status) >= now.version()
-                            && NodeReport.ofStatus(status).copies().keySet().stream()
-                                .noneMatch(now::isDropped)));
+                .allMatch(status ->
+                    DatabaseSummary.catalogVersion(status) >= now.version()
+                        && NodeReport.ofStatus(status).copies().keySet().stream()
+                            .noneMatch(now::isDropped)));
   }
 
   private void await(long nanosMax, BooleanSupplier condition) {

@@ -90,11 +90,10 @@ final class LocalCopies {
 
   private static long progressOf(HostedDatabase copy) {
     return copy.current()
-        .map(
-            open ->
-                open.replica().stateBytes()
-                    + open.replica().appliedIndex()
-                    + download(open).snapshotReceivedBytes())
+        .map(open ->
+            open.replica().stateBytes()
+                + open.replica().appliedIndex()
+                + download(open).snapshotReceivedBytes())
         .orElse(0L);
   }
 

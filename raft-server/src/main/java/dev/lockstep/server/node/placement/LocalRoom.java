@@ -38,12 +38,11 @@ final class LocalRoom {
   Survey admit(NodeChoice choice) {
     String node = databases.first().config().node();
     Map<String, String> now = choice.room().waitsOf(node);
-    now.forEach(
-        (id, why) -> {
-          if (!waits.containsKey(id)) {
-            LOG.warn("{} waits: {}", choice.catalog().withId(id).orElseThrow().name(), why);
-          }
-        });
+    now.forEach((id, why) -> {
+      if (!waits.containsKey(id)) {
+        LOG.warn("{} waits: {}", choice.catalog().withId(id).orElseThrow().name(), why);
+      }
+    });
     waits = now;
     return choice.room().surveyFor(node);
   }

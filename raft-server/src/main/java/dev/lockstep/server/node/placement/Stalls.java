@@ -37,17 +37,16 @@ final class Stalls {
   synchronized Set<String> among(Map<String, Long> progress, long nowMillis) {
     reached.keySet().retainAll(progress.keySet());
     Set<String> stalled = new HashSet<>(failures.keySet());
-    progress.forEach(
-        (id, amount) -> {
-          Reached most =
-              reached.merge(
-                  id,
-                  new Reached(amount, nowMillis),
-                  (before, now) -> now.amount() > before.amount() ? now : before);
-          if (nowMillis - most.millis() > STILL_MILLIS_MAX) {
-            stalled.add(id);
-          }
-        });
+    progress.forEach((id, amount) -> {
+      Reached most =
+          reached.merge(
+              id,
+              new Reached(amount, nowMillis),
+              (before, now) -> now.amount() > before.amount() ? now : before);
+      if (nowMillis - most.millis() > STILL_MILLIS_MAX) {
+        stalled.add(id);
+      }
+    });
     return stalled;
   }
 }

@@ -59,9 +59,8 @@ public final class ConfirmingPeers implements ResultPeers, AutoCloseable {
     boolean leaves =
         progress == ResultReport.Progress.RUNNING
             && replica.members().members().stream()
-                .anyMatch(
-                    member ->
-                        member.id().equals(node) && member.role() == ClusterMember.Role.LEAVING);
+                .anyMatch(member ->
+                    member.id().equals(node) && member.role() == ClusterMember.Role.LEAVING);
     return new ResultReport.Sender(
         node,
         members.identity().incarnation(),
@@ -88,12 +87,9 @@ public final class ConfirmingPeers implements ResultPeers, AutoCloseable {
     Optional<Set<LogMembers.Address>> inRaft = log.members().map(LogMembers::voters);
     return replica.members().members().stream()
         .filter(member -> member.role() == ClusterMember.Role.VOTER)
-        .filter(
-            member ->
-                inRaft.isEmpty()
-                    || inRaft
-                        .get()
-                        .contains(new LogMembers.Address(member.host(), member.raftPort())))
+        .filter(member ->
+            inRaft.isEmpty()
+                || inRaft.get().contains(new LogMembers.Address(member.host(), member.raftPort())))
         .map(ClusterMember::id)
         .toList();
   }

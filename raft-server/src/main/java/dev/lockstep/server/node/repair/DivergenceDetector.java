@@ -250,9 +250,8 @@ public final class DivergenceDetector implements AutoCloseable {
    */
   private Map<String, String> valuesAt(CheckpointReport own) {
     Map<String, String> values = new TreeMap<>(Map.of(config.node(), own.value()));
-    heard.forEach(
-        (member, reports) ->
-            values.compute(member, (id, none) -> reports.values().get(own.index())));
+    heard.forEach((member, reports) ->
+        values.compute(member, (id, none) -> reports.values().get(own.index())));
     if (values.values().stream().anyMatch(v -> v.equals(CheckpointReport.withoutContent(v)))) {
       values.replaceAll((member, value) -> CheckpointReport.withoutContent(value));
     }

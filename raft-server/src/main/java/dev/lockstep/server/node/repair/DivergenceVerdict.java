@@ -102,9 +102,8 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
             member -> member.role() == Role.LEAVING && !isUncompared.test(member.id()),
             member -> member.role() == Role.VOTER);
     return choices.stream()
-        .map(
-            choice ->
-                members.stream().filter(choice).map(ClusterMember::id).collect(Collectors.toSet()))
+        .map(choice ->
+            members.stream().filter(choice).map(ClusterMember::id).collect(Collectors.toSet()))
         .filter(ids -> !ids.isEmpty())
         .findFirst()
         .orElse(Set.of());

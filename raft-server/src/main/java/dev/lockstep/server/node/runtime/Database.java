@@ -309,10 +309,9 @@ public final class Database {
         serving.push(
             new DatabaseService(served, pools, description, statuses, context.measurements()));
     description.add(service::describe);
-    description.add(
-        values ->
-            Optional.ofNullable(node.first.cluster())
-                .ifPresent(cluster -> cluster.describe(served.isFirst(), values)));
+    description.add(values ->
+        Optional.ofNullable(node.first.cluster())
+            .ifPresent(cluster -> cluster.describe(served.isFirst(), values)));
   }
 
   /** Starts the background work. */
@@ -333,12 +332,11 @@ public final class Database {
             replica,
             reason -> context.whenLogIsLost().accept(this, reason)));
     Runnable pushTopology = () -> clients.push(service.topology());
-    members.replaceListener(
-        () -> {
-          log.name(members.forLog());
-          pushTopology.run();
-          divergence.start();
-        });
+    members.replaceListener(() -> {
+      log.name(members.forLog());
+      pushTopology.run();
+      divergence.start();
+    });
     if (!options.first()) {
       node.first.learnUsers(pools.timer());
     }

@@ -52,13 +52,12 @@ final class DatabaseRouter implements ClientRouter {
     // The reason may name files and tables, and the client has not logged in.
     return chosen
         .current()
-        .orElseThrow(
-            () ->
-                new RefusedException(
-                    Failures.unavailable(
-                        "the database is not open on node "
-                            + chosen.config().node()
-                            + " at the moment; the node's log says why")))
+        .orElseThrow(() ->
+            new RefusedException(
+                Failures.unavailable(
+                    "the database is not open on node "
+                        + chosen.config().node()
+                        + " at the moment; the node's log says why")))
         .clients();
   }
 

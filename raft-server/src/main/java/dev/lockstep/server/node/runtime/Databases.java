@@ -329,9 +329,8 @@ public final class Databases {
           }
           directories.delete(id);
         });
-    hosted.ifPresent(
-        each ->
-            LOG.info("node {} has deleted its copy of database {}", config.node(), each.name()));
+    hosted.ifPresent(each ->
+        LOG.info("node {} has deleted its copy of database {}", config.node(), each.name()));
   }
 
   /**
@@ -372,11 +371,10 @@ public final class Databases {
     String name = hosted.map(HostedDatabase::name).orElse(id);
     beginChange(name);
     try {
-      hosted.ifPresent(
-          each -> {
-            each.stop(Database::kill);
-            unlock(each.directory());
-          });
+      hosted.ifPresent(each -> {
+        each.stop(Database::kill);
+        unlock(each.directory());
+      });
       disposal.run();
       if (hosted.isPresent() && additional.remove(name, hosted.get())) {
         synchronized (openListeners) {
@@ -437,10 +435,9 @@ public final class Databases {
       String job, Collection<HostedDatabase> databases, Consumer<HostedDatabase> task) {
     List<Thread> threads =
         databases.stream()
-            .map(
-                each ->
-                    DaemonThreads.create(
-                        "lockstep-" + job + "-" + each.name(), () -> task.accept(each)))
+            .map(each ->
+                DaemonThreads.create(
+                    "lockstep-" + job + "-" + each.name(), () -> task.accept(each)))
             .toList();
     threads.forEach(Thread::start);
     threads.forEach(Uninterruptibles::joinUninterruptibly);

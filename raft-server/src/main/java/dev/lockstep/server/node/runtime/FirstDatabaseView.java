@@ -81,13 +81,12 @@ final class FirstDatabaseView implements FirstDatabase {
     Database database = latest;
     database
         .log()
-        .readIndex(
-            (index, failure) -> {
-              if (failure == null) {
-                database.caughtUp();
-              }
-              applied.complete(null);
-            });
+        .readIndex((index, failure) -> {
+          if (failure == null) {
+            database.caughtUp();
+          }
+          applied.complete(null);
+        });
     return applied.completeOnTimeout(null, CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

@@ -174,12 +174,11 @@ public final class QuorumLossRecovery {
             return;
           }
           LOG.warn("the entry at index {} was skipped; a snapshot is taken", skipped);
-          log.snapshot(
-              failure -> {
-                if (failure != null) {
-                  LOG.warn("no snapshot was taken after the skipped entry: {}", failure.message());
-                }
-              });
+          log.snapshot(failure -> {
+            if (failure != null) {
+              LOG.warn("no snapshot was taken after the skipped entry: {}", failure.message());
+            }
+          });
         });
   }
 

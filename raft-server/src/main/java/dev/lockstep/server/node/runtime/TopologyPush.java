@@ -34,14 +34,13 @@ final class TopologyPush implements ReplicaListener {
   public void fileReplaced(Path file) {
     // Reopen in the background: reopening waits for running analyses, and the apply thread must not
     // wait for them.
-    background.execute(
-        () -> {
-          try {
-            analyzer.reopen(file);
-          } catch (SQLException e) {
-            LOG.error("statements cannot be analysed any more: {} does not open", file, e);
-          }
-        });
+    background.execute(() -> {
+      try {
+        analyzer.reopen(file);
+      } catch (SQLException e) {
+        LOG.error("statements cannot be analysed any more: {} does not open", file, e);
+      }
+    });
   }
 
   @Override

@@ -104,10 +104,9 @@ public record Provenance(History history, long lastIndex, boolean replaces) {
   public boolean isRecordedIn(History running) {
     return running.ancestors().stream()
         .limit(1)
-        .anyMatch(
-            parent ->
-                parent.is(history)
-                    && parent.lastIndex() == lastIndex
-                    && (parent.replaced() || !replaces));
+        .anyMatch(parent ->
+            parent.is(history)
+                && parent.lastIndex() == lastIndex
+                && (parent.replaced() || !replaces));
   }
 }

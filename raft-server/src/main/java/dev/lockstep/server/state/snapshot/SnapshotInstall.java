@@ -97,19 +97,18 @@ public final class SnapshotInstall {
   }
 
   private void copy(Path snapshot, StateDirectory directory) throws IOException {
-    directory.install(
-        target -> {
-          disk.copy(snapshot.resolve(StateDirectory.FILE), target, throttle);
-          manifest.content().check(target);
-          try (StateConnection connection = StateConnection.open(target, options)) {
-            AppliedState found = connection.readApplied();
-            if (!found.equals(manifest.state())) {
-              throw new StateException(
-                  "the snapshot's file holds " + found + ", its manifest says " + manifest.state());
-            }
-          } catch (SQLException e) {
-            throw new StateException("the snapshot's file cannot be read: " + e.getMessage(), e);
-          }
-        });
+    directory.install(target -> {
+      disk.copy(snapshot.resolve(StateDirectory.FILE), target, throttle);
+      manifest.content().check(target);
+      try (StateConnection connection = StateConnection.open(target, options)) {
+        AppliedState found = connection.readApplied();
+        if (!found.equals(manifest.state())) {
+          throw new StateException(
+              "the snapshot's file holds " + found + ", its manifest says " + manifest.state());
+        }
+      } catch (SQLException e) {
+        throw new StateException("the snapshot's file cannot be read: " + e.getMessage(), e);
+      }
+    });
   }
 }

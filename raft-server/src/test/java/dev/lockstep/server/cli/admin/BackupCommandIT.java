@@ -50,10 +50,9 @@ final class BackupCommandIT {
         for (String setting : List.of("cascading_drop = off", "auto_analyze = off")) {
           await()
               .atMost(PATIENCE)
-              .until(
-                  () ->
-                      client.execute("ALTER DATABASE SET " + setting)
-                          instanceof ServerMessage.Executed);
+              .until(() ->
+                  client.execute("ALTER DATABASE SET " + setting)
+                      instanceof ServerMessage.Executed);
         }
         client.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, text TEXT)");
         client.execute(

@@ -56,15 +56,14 @@ final class MemberCommandIT {
     second = free.get(1);
     third = free.get(2);
     FutureTask<NodeConfig> joining =
-        new FutureTask<>(
-            () ->
-                KnownCluster.join(
-                    PeerLogin.NOBODY,
-                    List.of(new InetSocketAddress("127.0.0.1", first.clientPort())),
-                    second,
-                    directory.resolve("n2"),
-                    false,
-                    true));
+        new FutureTask<>(() ->
+            KnownCluster.join(
+                PeerLogin.NOBODY,
+                List.of(new InetSocketAddress("127.0.0.1", first.clientPort())),
+                second,
+                directory.resolve("n2"),
+                false,
+                true));
     new Thread(joining, "joining").start();
     nodes.add(
         LockstepNode.start(
@@ -103,11 +102,10 @@ final class MemberCommandIT {
   void nodeIsAddedLeadsAndIsRemoved() throws Exception {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("status", at(second))
-                    .out()
-                    .contains("lockstep member add HOST:PORT " + text(second)));
+        .until(() ->
+            CommandRun.of("status", at(second))
+                .out()
+                .contains("lockstep member add HOST:PORT " + text(second)));
     CommandRun added = member("add", at(first), text(second));
     assertThat(added.err()).isEmpty();
     assertThat(added.out()).containsPattern("n1 +leader").containsPattern("n2 +voter");
@@ -122,11 +120,10 @@ final class MemberCommandIT {
     assertThat(removed.out()).containsPattern("n1 +leader").doesNotContain("n2");
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("status", at(second))
-                    .out()
-                    .contains("! n2: node n2 was removed from cluster shops"));
+        .until(() ->
+            CommandRun.of("status", at(second))
+                .out()
+                .contains("! n2: node n2 was removed from cluster shops"));
     assertThat(CommandRun.of("status", at(second)).out()).doesNotContain("lockstep rebuild");
   }
 
@@ -169,13 +166,12 @@ final class MemberCommandIT {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                copied
-                    .status()
-                    .values()
-                    .get("members.trouble")
-                    .contains("n2 still runs at " + at(second)));
+        .until(() ->
+            copied
+                .status()
+                .values()
+                .get("members.trouble")
+                .contains("n2 still runs at " + at(second)));
     assertThat(member("list", at(first)).out()).contains(at(second));
   }
 
@@ -208,14 +204,13 @@ final class MemberCommandIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (ProtocolClient client = ProtocolClient.connect(first.clientPort(), database())) {
-                client.openSession();
-                client.execute("CREATE FEED f ON ALL TABLES KEEP 1 DAY; CREATE TABLE t (a)");
-              }
-              return operationsInFeed().size() == 2;
-            });
+        .until(() -> {
+          try (ProtocolClient client = ProtocolClient.connect(first.clientPort(), database())) {
+            client.openSession();
+            client.execute("CREATE FEED f ON ALL TABLES KEEP 1 DAY; CREATE TABLE t (a)");
+          }
+          return operationsInFeed().size() == 2;
+        });
     nodes.forEach(LockstepNode::kill);
     Path data = directory.resolve("n1");
 

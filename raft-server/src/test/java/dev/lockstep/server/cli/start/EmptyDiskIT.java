@@ -122,12 +122,11 @@ final class EmptyDiskIT {
     await().atMost(PATIENCE).until(() -> historyOf(3).equals(history));
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                CommandRun.of("member", "list", clientAddress(1), "--database", "billing")
-                        .out()
-                        .matches("(?s).*n3 +voter.*")
-                    && nodes.get(3).databases().all().size() == 2);
+        .until(() ->
+            CommandRun.of("member", "list", clientAddress(1), "--database", "billing")
+                    .out()
+                    .matches("(?s).*n3 +voter.*")
+                && nodes.get(3).databases().all().size() == 2);
   }
 
   @Test
@@ -330,19 +329,18 @@ final class EmptyDiskIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (ProtocolClient client = ProtocolClient.connect(leader().clientPort(), "")) {
-                AdminResponse.Members said =
-                    (AdminResponse.Members) client.ask(new AdminRequest.GetMembers());
-                return nodes.size() == 3
-                    && said.settled()
-                    && said.members().stream()
-                        .map(member -> member.incarnation())
-                        .collect(Collectors.toSet())
-                        .equals(Set.of(incarnationOf(1), incarnationOf(2), incarnationOf(3)));
-              }
-            });
+        .until(() -> {
+          try (ProtocolClient client = ProtocolClient.connect(leader().clientPort(), "")) {
+            AdminResponse.Members said =
+                (AdminResponse.Members) client.ask(new AdminRequest.GetMembers());
+            return nodes.size() == 3
+                && said.settled()
+                && said.members().stream()
+                    .map(member -> member.incarnation())
+                    .collect(Collectors.toSet())
+                    .equals(Set.of(incarnationOf(1), incarnationOf(2), incarnationOf(3)));
+          }
+        });
   }
 
   private LockstepNode leader() {

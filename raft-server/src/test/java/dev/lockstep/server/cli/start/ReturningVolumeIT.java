@@ -222,13 +222,12 @@ final class ReturningVolumeIT {
 
   private void awaitWritesAtRisk(String database) {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(problems())
-                    .filteredOn(problem -> problem.kind() == ProblemKind.WRITES_AT_RISK)
-                    .filteredOn(problem -> problem.database().equals(database))
-                    .extracting(Problem::toString)
-                    .anyMatch(text -> text.contains("n1 has set") && text.contains("begins at")));
+        .untilAsserted(() ->
+            assertThat(problems())
+                .filteredOn(problem -> problem.kind() == ProblemKind.WRITES_AT_RISK)
+                .filteredOn(problem -> problem.database().equals(database))
+                .extracting(Problem::toString)
+                .anyMatch(text -> text.contains("n1 has set") && text.contains("begins at")));
   }
 
   private static void takeSnapshot(Database database) throws Exception {
@@ -319,15 +318,14 @@ final class ReturningVolumeIT {
 
   private Optional<Integer> leader(String database) {
     return nodes.keySet().stream()
-        .filter(
-            n ->
-                nodes
-                    .get(n)
-                    .databases()
-                    .named(database)
-                    .flatMap(HostedDatabase::current)
-                    .filter(open -> open.log().status().leads())
-                    .isPresent())
+        .filter(n ->
+            nodes
+                .get(n)
+                .databases()
+                .named(database)
+                .flatMap(HostedDatabase::current)
+                .filter(open -> open.log().status().leads())
+                .isPresent())
         .findAny();
   }
 
@@ -347,17 +345,15 @@ final class ReturningVolumeIT {
   private void awaitThreeVoters() {
     for (String database : databases) {
       patiently()
-          .until(
-              () -> {
-                AdminResponse.Members said =
-                    open(leader(database).orElseThrow(), database).served().membership().describe();
-                return said.settled()
-                    && Stream.of(1, 2, 3)
-                        .map(n -> copy(n, database).members().identity().incarnation())
-                        .allMatch(
-                            own ->
-                                said.members().stream().anyMatch(m -> m.incarnation().equals(own)));
-              });
+          .until(() -> {
+            AdminResponse.Members said =
+                open(leader(database).orElseThrow(), database).served().membership().describe();
+            return said.settled()
+                && Stream.of(1, 2, 3)
+                    .map(n -> copy(n, database).members().identity().incarnation())
+                    .allMatch(
+                        own -> said.members().stream().anyMatch(m -> m.incarnation().equals(own)));
+          });
     }
   }
 
@@ -368,28 +364,25 @@ final class ReturningVolumeIT {
   /** Repeats a statement until a leader has acknowledged it. */
   private void execute(String database, String sql) {
     patiently()
-        .untilAsserted(
-            () -> {
-              int port = nodes.get(leader(database).orElseThrow()).clientPort();
-              try (ProtocolClient client = ProtocolClient.connect(port, database)) {
-                client.openSession();
-                assertThat(client.execute(sql)).isInstanceOf(ServerMessage.Executed.class);
-              }
-            });
+        .untilAsserted(() -> {
+          int port = nodes.get(leader(database).orElseThrow()).clientPort();
+          try (ProtocolClient client = ProtocolClient.connect(port, database)) {
+            client.openSession();
+            assertThat(client.execute(sql)).isInstanceOf(ServerMessage.Executed.class);
+          }
+        });
   }
 
   private void awaitRows(long count) {
     for (String database : databases) {
       for (LockstepNode node : nodes.values()) {
         patiently()
-            .untilAsserted(
-                () -> {
-                  try (ProtocolClient client = new ProtocolClient(node.clientPort())) {
-                    client.hello(database);
-                    assertThat(client.query("SELECT count(*) FROM t"))
-                        .containsExactly(List.of(count));
-                  }
-                });
+            .untilAsserted(() -> {
+              try (ProtocolClient client = new ProtocolClient(node.clientPort())) {
+                client.hello(database);
+                assertThat(client.query("SELECT count(*) FROM t")).containsExactly(List.of(count));
+              }
+            });
       }
     }
   }

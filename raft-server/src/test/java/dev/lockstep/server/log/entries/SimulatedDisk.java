@@ -134,11 +134,10 @@ public final class SimulatedDisk implements Disk {
     if (moved == null) {
       throw new AssertionError(from + " does not exist");
     }
-    change(
-        directory -> {
-          directory.values().remove(moved);
-          directory.put(to, moved);
-        });
+    change(directory -> {
+      directory.values().remove(moved);
+      directory.put(to, moved);
+    });
   }
 
   @Override

@@ -20,13 +20,12 @@ final class EngineThreads {
   void awaitEnd() {
     await()
         .atMost(LogCluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> !before.contains(thread))
-                    .extracting(Thread::getName)
-                    .filteredOn(name -> name.matches(NAMES) && !name.matches(SHARED))
-                    .as("threads that are left")
-                    .isEmpty());
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .extracting(Thread::getName)
+                .filteredOn(name -> name.matches(NAMES) && !name.matches(SHARED))
+                .as("threads that are left")
+                .isEmpty());
   }
 }

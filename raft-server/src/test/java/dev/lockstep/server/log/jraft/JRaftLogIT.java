@@ -708,16 +708,15 @@ final class JRaftLogIT {
   private void awaitLeaderInChild() {
     await()
         .atMost(LogCluster.PATIENCE)
-        .until(
-            () -> {
-              for (Running member : cluster.running()) {
-                if (member.leads()) {
-                  member.log().transferLeadership("n2", failure -> {});
-                }
-              }
-              return cluster.running().stream()
-                  .allMatch(member -> member.log().status().leader().equals("n2"));
-            });
+        .until(() -> {
+          for (Running member : cluster.running()) {
+            if (member.leads()) {
+              member.log().transferLeadership("n2", failure -> {});
+            }
+          }
+          return cluster.running().stream()
+              .allMatch(member -> member.log().status().leader().equals("n2"));
+        });
   }
 
   private Process startProcess(String id) throws IOException {
@@ -764,14 +763,13 @@ final class JRaftLogIT {
     CompletableFuture<Long> result = new CompletableFuture<>();
     member
         .log()
-        .readIndex(
-            (index, failure) -> {
-              if (failure == null) {
-                result.complete(index);
-              } else {
-                result.completeExceptionally(new IllegalStateException(failure.toString()));
-              }
-            });
+        .readIndex((index, failure) -> {
+          if (failure == null) {
+            result.complete(index);
+          } else {
+            result.completeExceptionally(new IllegalStateException(failure.toString()));
+          }
+        });
     return result;
   }
 

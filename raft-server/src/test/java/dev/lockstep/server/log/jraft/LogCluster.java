@@ -190,9 +190,8 @@ public final class LogCluster implements AutoCloseable {
     try {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  running.values().stream().allMatch(m -> m.machine().commands().equals(expected)));
+          .until(() ->
+              running.values().stream().allMatch(m -> m.machine().commands().equals(expected)));
     } catch (ConditionTimeoutException e) {
       throw new AssertionError("not " + expected + " everywhere, but" + described(), e);
     }

@@ -168,16 +168,15 @@ final class LogDamageIT {
     erase(positionOf("entry-30"), Integer.MAX_VALUE);
 
     // The log cannot tell this from a power failure; the state can.
-    assertThatThrownBy(
-            () ->
-                JRaftLog.open(
-                    cluster.options("n0"),
-                    new ListMachine() {
-                      @Override
-                      public synchronized long appliedIndex() {
-                        return ENTRIES;
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            JRaftLog.open(
+                cluster.options("n0"),
+                new ListMachine() {
+                  @Override
+                  public synchronized long appliedIndex() {
+                    return ENTRIES;
+                  }
+                }))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("ends at index")
         .hasMessageContaining("applied index " + ENTRIES);

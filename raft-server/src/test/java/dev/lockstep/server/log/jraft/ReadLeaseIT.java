@@ -52,10 +52,8 @@ final class ReadLeaseIT {
         assertThat(overlap).isFalse();
         await()
             .atMost(LogCluster.PATIENCE)
-            .until(
-                () ->
-                    cluster.running().stream()
-                        .allMatch(member -> member.log().status().term() > term));
+            .until(() ->
+                cluster.running().stream().allMatch(member -> member.log().status().term() > term));
       }
     }
   }

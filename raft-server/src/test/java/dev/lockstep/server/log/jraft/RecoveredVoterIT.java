@@ -43,12 +43,11 @@ final class RecoveredVoterIT {
       try (JRaftLog log = JRaftLog.open(alone(cluster.options(survivor.id())), machine)) {
         OptionalLong early;
         try {
-          disk.simulate(
-              () -> {
-                if (log.member().isLeader(false)) {
-                  Uninterruptibles.awaitUninterruptibly(stored);
-                }
-              });
+          disk.simulate(() -> {
+            if (log.member().isLeader(false)) {
+              Uninterruptibles.awaitUninterruptibly(stored);
+            }
+          });
           cluster.abstaining.clear();
           await().atMost(LogCluster.PATIENCE).until(() -> log.member().isLeader(true));
           early = readIndex(log);
@@ -65,9 +64,8 @@ final class RecoveredVoterIT {
 
   private static OptionalLong readIndex(JRaftLog log) {
     CompletableFuture<OptionalLong> answer = new CompletableFuture<>();
-    log.readIndex(
-        (index, failure) ->
-            answer.complete(failure == null ? OptionalLong.of(index) : OptionalLong.empty()));
+    log.readIndex((index, failure) ->
+        answer.complete(failure == null ? OptionalLong.of(index) : OptionalLong.empty()));
     return answer.join();
   }
 

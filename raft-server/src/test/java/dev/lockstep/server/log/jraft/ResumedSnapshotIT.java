@@ -76,13 +76,12 @@ final class ResumedSnapshotIT {
     long[] before = {0};
     await()
         .atMost(LogCluster.PATIENCE)
-        .until(
-            () -> {
-              long now = received(member);
-              assertThat(now).as("begins anew").isGreaterThanOrEqualTo(before[0]);
-              before[0] = now;
-              return now >= bytes;
-            });
+        .until(() -> {
+          long now = received(member);
+          assertThat(now).as("begins anew").isGreaterThanOrEqualTo(before[0]);
+          before[0] = now;
+          return now >= bytes;
+        });
   }
 
   private static long received(Running member) {

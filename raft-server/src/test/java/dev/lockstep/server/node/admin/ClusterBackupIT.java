@@ -63,15 +63,13 @@ final class ClusterBackupIT {
         List.of("asking", "waiting", "reading", "making it a plain file", "computing")) {
       boolean[] done = new boolean[1];
 
-      assertThatThrownBy(
-              () ->
-                  backUp(
-                      (what, bytes, total) -> {
-                        if (what.startsWith(doing) && !done[0]) {
-                          done[0] = true;
-                          backUpWhole();
-                        }
-                      }))
+      assertThatThrownBy(() ->
+              backUp((what, bytes, total) -> {
+                if (what.startsWith(doing) && !done[0]) {
+                  done[0] = true;
+                  backUpWhole();
+                }
+              }))
           .as(doing)
           .isInstanceOf(BackupException.class)
           .hasMessageContaining("already exists; a backup never overwrites files");

@@ -18,12 +18,11 @@ final class BootstrapCheckTest {
   @Test
   void clusterWaitsForTheOneThatMayHaveMoreThanTheRest() {
     assertThat(BootstrapCheck.obstacle(THREE, Map.of("n1", 12L, "n3", 0L)))
-        .hasValueSatisfying(
-            text ->
-                assertThat(text)
-                    .startsWith("no leader can be elected without n2: n3 has no data yet")
-                    .contains("start n2")
-                    .doesNotContain("lockstep recover"));
+        .hasValueSatisfying(text ->
+            assertThat(text)
+                .startsWith("no leader can be elected without n2: n3 has no data yet")
+                .contains("start n2")
+                .doesNotContain("lockstep recover"));
   }
 
   @Test

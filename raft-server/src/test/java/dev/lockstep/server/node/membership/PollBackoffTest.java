@@ -15,12 +15,11 @@ final class PollBackoffTest {
   private final PollBackoff pace = new PollBackoff(0);
   private final AtomicInteger looks = new AtomicInteger();
   private final Thread thread =
-      new Thread(
-          () -> {
-            while (pace.rest(TimeUnit.DAYS.toMillis(1))) {
-              looks.incrementAndGet();
-            }
-          });
+      new Thread(() -> {
+        while (pace.rest(TimeUnit.DAYS.toMillis(1))) {
+          looks.incrementAndGet();
+        }
+      });
 
   private void awaitRestAfter(int count) {
     await()

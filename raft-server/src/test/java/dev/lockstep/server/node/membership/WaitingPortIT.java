@@ -77,14 +77,13 @@ final class WaitingPortIT {
   }
 
   private void greet(String cluster, String member) {
-    assertThatThrownBy(
-            () ->
-                AdminClient.open(
-                    PeerLogin.NOBODY,
-                    address,
-                    "",
-                    PATIENCE_MILLIS,
-                    WaitingPort.greeting(cluster, LEADER, member)))
+    assertThatThrownBy(() ->
+            AdminClient.open(
+                PeerLogin.NOBODY,
+                address,
+                "",
+                PATIENCE_MILLIS,
+                WaitingPort.greeting(cluster, LEADER, member)))
         .hasMessageContaining("n1 has no data, and waits");
   }
 }

@@ -112,12 +112,11 @@ final class RebuildTest {
 
   @Test
   void aLostLogEndsTheReplacementOfTheStateAndSaysWhyItWaits() {
-    installations.add(
-        () -> {
-          loss = "the log is missing";
-          rebuild.begin(loss);
-          throw new IOException("no majority");
-        });
+    installations.add(() -> {
+      loss = "the log is missing";
+      rebuild.begin(loss);
+      throw new IOException("no majority");
+    });
     rebuild.begin("the state is wrong");
     await().atMost(PATIENCE).until(() -> rebuild.obstacle().equals("no majority"));
     installations.add(() -> {});
@@ -162,11 +161,10 @@ final class RebuildTest {
 
   @Test
   void whatIsCondemnedOnTheWayIsReplacedOnce() {
-    installations.add(
-        () -> {
-          rebuild.begin("still marked");
-          mark.write("opened with the mark");
-        });
+    installations.add(() -> {
+      rebuild.begin("still marked");
+      mark.write("opened with the mark");
+    });
     installations.add(() -> {});
     rebuild.begin("wrong");
     awaitEnd();
@@ -177,11 +175,10 @@ final class RebuildTest {
 
   @Test
   void noMemoryIsTriedAgainToo() {
-    installations.add(
-        () -> {
-          mark.write("still wrong");
-          throw new OutOfMemoryError("for a test");
-        });
+    installations.add(() -> {
+      mark.write("still wrong");
+      throw new OutOfMemoryError("for a test");
+    });
     installations.add(() -> {});
     rebuild.begin("wrong");
     awaitEnd();

@@ -104,11 +104,10 @@ public record Relation(
         ? this
         : new Relation(
             IntStream.range(0, names.size())
-                .mapToObj(
-                    i ->
-                        new Column(names.get(i), type(i))
-                            .withNotNull(isNotNull(i))
-                            .withLineage(lineage(i)))
+                .mapToObj(i ->
+                    new Column(names.get(i), type(i))
+                        .withNotNull(isNotNull(i))
+                        .withLineage(lineage(i)))
                 .toList(),
             true);
   }

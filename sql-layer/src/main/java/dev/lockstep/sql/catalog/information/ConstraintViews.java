@@ -91,9 +91,8 @@ final class ConstraintViews {
     return key.foreignKey() == null
         ? null
         : key.parentKey(schema)
-            .map(
-                parent ->
-                    parent.columns().indexOf(key.parentColumns(schema).get(use.position() - 1)) + 1)
+            .map(parent ->
+                parent.columns().indexOf(key.parentColumns(schema).get(use.position() - 1)) + 1)
             .orElse(use.position());
   }
 }

@@ -60,9 +60,8 @@ record DescribedColumn(
 
   String identity() {
     return rule(Constraint.Identity.class)
-        .map(
-            identity ->
-                identity.generation() == Constraint.Generation.ALWAYS ? "ALWAYS" : "BY DEFAULT")
+        .map(identity ->
+            identity.generation() == Constraint.Generation.ALWAYS ? "ALWAYS" : "BY DEFAULT")
         .orElse(null);
   }
 

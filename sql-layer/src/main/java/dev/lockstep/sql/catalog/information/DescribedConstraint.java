@@ -81,11 +81,10 @@ record DescribedConstraint(
     return exclusion == null
         ? table.positions(columns)
         : exclusion.values().stream()
-            .map(
-                value ->
-                    value.form() == Expression.Form.COLUMN
-                        ? table.positions(List.of(value.name())).get(0)
-                        : 0)
+            .map(value ->
+                value.form() == Expression.Form.COLUMN
+                    ? table.positions(List.of(value.name())).get(0)
+                    : 0)
             .toList();
   }
 
@@ -172,10 +171,9 @@ record DescribedConstraint(
   Optional<DescribedConstraint> parentKey(DescribedSchema schema) {
     List<String> named = namedParentColumns();
     return schema.constraintsOfParent(foreignKey().parent().name()).stream()
-        .filter(
-            key ->
-                key.rule instanceof Constraint.PrimaryKey
-                    || (key.rule instanceof Constraint.Unique && !named.isEmpty()))
+        .filter(key ->
+            key.rule instanceof Constraint.PrimaryKey
+                || (key.rule instanceof Constraint.Unique && !named.isEmpty()))
         .filter(key -> key.columns.size() == columns.size() && key.columns.containsAll(named))
         .findFirst();
   }

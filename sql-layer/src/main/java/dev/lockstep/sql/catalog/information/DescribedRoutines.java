@@ -133,15 +133,14 @@ final class DescribedRoutines {
   String arguments(Routine routine, boolean withDefaults) {
     return routine.parameters().stream()
         .filter(each -> each.mode() != Routine.Mode.TABLE)
-        .map(
-            each ->
-                (each.mode() == Routine.Mode.IN && routine.kind() == Routine.Kind.FUNCTION
-                        ? ""
-                        : each.mode() + " ")
-                    + nameAndType(each)
-                    + (withDefaults && each.defaultValue() != null
-                        ? " DEFAULT " + schema.naming().inSql(each.defaultValue())
-                        : ""))
+        .map(each ->
+            (each.mode() == Routine.Mode.IN && routine.kind() == Routine.Kind.FUNCTION
+                    ? ""
+                    : each.mode() + " ")
+                + nameAndType(each)
+                + (withDefaults && each.defaultValue() != null
+                    ? " DEFAULT " + schema.naming().inSql(each.defaultValue())
+                    : ""))
         .collect(Collectors.joining(", "));
   }
 

@@ -36,12 +36,11 @@ final class Lookup {
   /** Returns the SQL for the text of a key, which is NULL if there is none. */
   String sql(String key) {
     StringJoiner object = new StringJoiner(",", "{", "}");
-    texts.forEach(
-        (each, text) ->
-            object.add(
-                "\"k%s\":%s"
-                    .formatted(
-                        HEX.formatHex(each.getBytes(StandardCharsets.UTF_8)), Json.quoted(text))));
+    texts.forEach((each, text) ->
+        object.add(
+            "\"k%s\":%s"
+                .formatted(
+                    HEX.formatHex(each.getBytes(StandardCharsets.UTF_8)), Json.quoted(text))));
     return "CAST(json_extract(%s, '$.k' || hex(CAST(%s AS TEXT))) AS TEXT)"
         .formatted(Words.string(object.toString()), key);
   }

@@ -137,21 +137,18 @@ final class Naming {
       return sql;
     }
     Words words = Words.of(sql);
-    return words.replaceEach(
-        i -> {
-          String stored = words.unquoted(i);
-          QualifiedName name = QualifiedName.ofStored(stored);
-          if (name.isInPublic() || !byName.containsKey(name.schema().replace("\"", ""))) {
-            return null;
-          } else if (!words.is(i, SqlToken.Type.STRING)) {
-            Space space = spaceOf(words, i, followsPath);
-            return space == null ? qualified(stored) : spelled(space, stored);
-          }
-          boolean namesSequence = i > 1 && words.isOneOf(i - 2, "NEXTVAL", "CURRVAL", "SETVAL");
-          return namesSequence
-              ? Words.string(spelled(Space.RELATION, stored.replace("\"", "")))
-              : null;
-        });
+    return words.replaceEach(i -> {
+      String stored = words.unquoted(i);
+      QualifiedName name = QualifiedName.ofStored(stored);
+      if (name.isInPublic() || !byName.containsKey(name.schema().replace("\"", ""))) {
+        return null;
+      } else if (!words.is(i, SqlToken.Type.STRING)) {
+        Space space = spaceOf(words, i, followsPath);
+        return space == null ? qualified(stored) : spelled(space, stored);
+      }
+      boolean namesSequence = i > 1 && words.isOneOf(i - 2, "NEXTVAL", "CURRVAL", "SETVAL");
+      return namesSequence ? Words.string(spelled(Space.RELATION, stored.replace("\"", ""))) : null;
+    });
   }
 
   /** Returns what a stored name means at its place, or null if it must keep its schema there. */

@@ -154,10 +154,9 @@ final class CallingClauses {
   private void checkRows(String stored) throws StatementException, SQLException {
     boolean changesValues =
         callers.stream()
-            .anyMatch(
-                caller ->
-                    caller.clause().constraint().rule() instanceof Constraint.Generated generated
-                        && !generated.stored());
+            .anyMatch(caller ->
+                caller.clause().constraint().rule() instanceof Constraint.Generated generated
+                    && !generated.stored());
     if (changesValues) {
       workspace.addVerbatim("REINDEX main." + Words.name(definition.name()));
     }

@@ -83,11 +83,10 @@ public record FunctionCallers(SchemaPatch patch, Routine function) {
           .texts()
           .record(
               caller.sql(),
-              words.replaceEach(
-                  i ->
-                      isCall(words, i) && SqlNames.same(function.name(), words.unquoted(i))
-                          ? RoutineText.name(stored)
-                          : null));
+              words.replaceEach(i ->
+                  isCall(words, i) && SqlNames.same(function.name(), words.unquoted(i))
+                      ? RoutineText.name(stored)
+                      : null));
     }
   }
 

@@ -37,12 +37,11 @@ public record KeptNames(Rename rename, TextChanges texts, Workspace workspace) {
       throws StatementException, SQLException {
     ConstraintNames names = new ConstraintNames(TableModel.of(table.sql()));
     String pinned =
-        names.pinned(
-            each ->
-                rename.column() == null
-                    || names.isNumbered(each)
-                    || (each.kind() != Kind.PRIMARY_KEY
-                        && names.columnsOf(each).contains(SqlNames.lower(rename.column()))));
+        names.pinned(each ->
+            rename.column() == null
+                || names.isNumbered(each)
+                || (each.kind() != Kind.PRIMARY_KEY
+                    && names.columnsOf(each).contains(SqlNames.lower(rename.column()))));
     if (!pinned.equals(table.sql())) {
       replace(
           table, pinned, new TableMerge(table.sql(), texts.find(table), pinned).text(), overwrite);

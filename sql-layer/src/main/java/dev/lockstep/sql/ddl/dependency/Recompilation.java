@@ -173,10 +173,9 @@ public final class Recompilation {
         && SqlParser.tryParse(object.sql()) instanceof Definition.CreateIndex index
         && index.key().expressions().stream()
             .filter(key -> key.bare().form() != Form.COLUMN)
-            .anyMatch(
-                key ->
-                    key.contains(
-                        node -> node.form() == Form.COLUMN && SqlNames.same(column, node.name())));
+            .anyMatch(key ->
+                key.contains(
+                    node -> node.form() == Form.COLUMN && SqlNames.same(column, node.name())));
   }
 
   /** Marks an object and its users as outdated. Sorts the views topologically, depth first. */

@@ -59,9 +59,8 @@ final class RenamedText {
     boolean hasWholeRow =
         mentions
             .of(Mention.Qualifier.class)
-            .anyMatch(
-                row ->
-                    layout.bareNames().stream().anyMatch(name -> name.span().equals(row.span())));
+            .anyMatch(row ->
+                layout.bareNames().stream().anyMatch(name -> name.span().equals(row.span())));
     boolean isTaken =
         (layout.sources().contains(newName()) && !isRespelling())
             || (hasWholeRow && isNewNameTaken());

@@ -228,21 +228,20 @@ final class Renaming {
 
   private void recordTexts(Schema renamed) {
     texts.prune();
-    writtenTexts.forEach(
-        (old, text) -> {
-          SchemaObject now =
-              renamed.object(new ObjectId(old.id().isTrigger(), rename.nameOf(old.stored())));
-          boolean isSame = now == null || now.stored().sql().equals(old.stored().sql());
-          if (now == null || (isSame && (text == null || text.equals(old.writtenText())))) {
-            return;
-          }
-          texts.supersede(old.stored().sql());
-          if (text == null) {
-            texts.recordDerived(now.stored().sql());
-          } else {
-            texts.record(now.stored().sql(), text);
-          }
-        });
+    writtenTexts.forEach((old, text) -> {
+      SchemaObject now =
+          renamed.object(new ObjectId(old.id().isTrigger(), rename.nameOf(old.stored())));
+      boolean isSame = now == null || now.stored().sql().equals(old.stored().sql());
+      if (now == null || (isSame && (text == null || text.equals(old.writtenText())))) {
+        return;
+      }
+      texts.supersede(old.stored().sql());
+      if (text == null) {
+        texts.recordDerived(now.stored().sql());
+      } else {
+        texts.record(now.stored().sql(), text);
+      }
+    });
   }
 
   private StatementException refusal(SchemaObject dependent) {

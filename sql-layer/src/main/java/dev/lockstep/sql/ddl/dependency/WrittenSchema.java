@@ -57,18 +57,17 @@ public final class WrittenSchema {
     Map<String, StoredDefinition> before = objects();
     workspace.add(statements);
     objectsUnlessFailed()
-        .forEach(
-            (key, now) -> {
-              StoredDefinition old = before.get(key);
-              if (old != null
-                  && SqlTexts.hasOneReading(old.sql())
-                  && CreateText.of(old.sql(), Dialect.SQLITE) != null
-                  && !Feed.isView(old.sql())) {
-                texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
-              } else {
-                texts.recordDerived(now.sql());
-              }
-            });
+        .forEach((key, now) -> {
+          StoredDefinition old = before.get(key);
+          if (old != null
+              && SqlTexts.hasOneReading(old.sql())
+              && CreateText.of(old.sql(), Dialect.SQLITE) != null
+              && !Feed.isView(old.sql())) {
+            texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
+          } else {
+            texts.recordDerived(now.sql());
+          }
+        });
   }
 
   /** Adds the creation of a table, view, index or trigger. */

@@ -220,11 +220,10 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
             key.columns().stream()
                 .map(Words::name)
                 .collect(Collectors.joining(", ", "CREATE UNIQUE INDEX i ON t (", ")"))
-                .transform(
-                    sql ->
-                        EqualNulls.isIn(table.table().text(key.span()))
-                            ? EqualNulls.marked(sql)
-                            : sql));
+                .transform(sql ->
+                    EqualNulls.isIn(table.table().text(key.span()))
+                        ? EqualNulls.marked(sql)
+                        : sql));
       }
     }
     objects.stream()

@@ -169,10 +169,8 @@ record EnumChanges(TypeStore store, Workspace workspace, Definer steps) {
     for (TypeStore.Column column : columns) {
       triggers.addAll(store.catalog().triggers(column.table()));
       for (TypeStore.Column follower : followersOf(column)) {
-        independent.removeIf(
-            each ->
-                each.table().equals(follower.table())
-                    && SqlNames.same(each.name(), follower.name()));
+        independent.removeIf(each ->
+            each.table().equals(follower.table()) && SqlNames.same(each.name(), follower.name()));
       }
     }
     triggers.forEach(trigger -> workspace.addVerbatim(trigger.drop()));

@@ -163,12 +163,11 @@ final class Numbering {
 
   private static String spelled(List<SequenceOption> options) {
     return options.stream()
-        .map(
-            option ->
-                " "
-                    + option.kind().name().replace('_', ' ')
-                    + " "
-                    + Objects.toString(option.value(), ""))
+        .map(option ->
+            " "
+                + option.kind().name().replace('_', ' ')
+                + " "
+                + Objects.toString(option.value(), ""))
         .collect(Collectors.joining());
   }
 

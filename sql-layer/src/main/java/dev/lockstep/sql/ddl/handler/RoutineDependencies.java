@@ -161,11 +161,10 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
       FunctionTrigger trigger, String column, String name) {
     Words words = TriggerChanges.conditionOf(trigger);
     String when =
-        words.replaceEach(
-            i ->
-                TriggerChanges.isField(words, i) && SqlNames.same(column, words.unquoted(i))
-                    ? SqlNames.quoted(name)
-                    : null);
+        words.replaceEach(i ->
+            TriggerChanges.isField(words, i) && SqlNames.same(column, words.unquoted(i))
+                ? SqlNames.quoted(name)
+                : null);
     return trigger.withFilter(
         trigger.columns().stream().map(each -> SqlNames.same(column, each) ? name : each).toList(),
         when.isEmpty() ? null : when);

@@ -244,15 +244,14 @@ final class SequenceChanges {
 
   private static String withCallsRenamed(String sql, String name, String newName) {
     Words words = Words.of(sql);
-    return words.replaceEach(
-        i -> {
-          if (!names(words, i, name)) {
-            return null;
-          }
-          return words.is(i, SqlToken.Type.STRING)
-              ? Sequence.literal(newName)
-              : SqlNames.quoted(newName);
-        });
+    return words.replaceEach(i -> {
+      if (!names(words, i, name)) {
+        return null;
+      }
+      return words.is(i, SqlToken.Type.STRING)
+          ? Sequence.literal(newName)
+          : SqlNames.quoted(newName);
+    });
   }
 
   private static boolean names(Words words, int i, String sequence) {

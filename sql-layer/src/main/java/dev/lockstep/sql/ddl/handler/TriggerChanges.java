@@ -132,11 +132,8 @@ record TriggerChanges(SchemaPatch patch, RoutineStore store) {
   private boolean hasPlainTrigger(String table, String name)
       throws StatementException, SQLException {
     return store.catalog().triggers(table).stream()
-        .anyMatch(
-            each ->
-                name == null
-                    ? !each.name().startsWith("lockstep_")
-                    : SqlNames.same(name, each.name()));
+        .anyMatch(each ->
+            name == null ? !each.name().startsWith("lockstep_") : SqlNames.same(name, each.name()));
   }
 
   private void switchAll(RoutineCommand.SwitchTriggers command)

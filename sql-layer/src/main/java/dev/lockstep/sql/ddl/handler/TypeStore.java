@@ -173,11 +173,10 @@ record TypeStore(SchemaPatch patch) {
       }
     }.statement(tree);
     return types.stream()
-        .filter(
-            name ->
-                name.start() > 0
-                    && name.end() > name.start()
-                    && SqlNames.same(type, Words.of(text.of(name)).unquoted(0)))
+        .filter(name ->
+            name.start() > 0
+                && name.end() > name.start()
+                && SqlNames.same(type, Words.of(text.of(name)).unquoted(0)))
         .toList();
   }
 }

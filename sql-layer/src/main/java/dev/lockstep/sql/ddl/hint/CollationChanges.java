@@ -118,11 +118,10 @@ record CollationChanges(Catalog catalog) {
   private static boolean uses(String definition, String name) {
     Words words = Words.of(definition);
     return IntStream.range(0, words.size() - 1)
-        .anyMatch(
-            i ->
-                words.are(i, "COLLATE")
-                    && SqlNames.same(
-                        name, QualifiedName.localPart(words.unquoted(words.afterName(i + 1) - 1))));
+        .anyMatch(i ->
+            words.are(i, "COLLATE")
+                && SqlNames.same(
+                    name, QualifiedName.localPart(words.unquoted(words.afterName(i + 1) - 1))));
   }
 
   /** Indexes, checks and views are stored with the default's keys, so there must be none yet. */

@@ -48,12 +48,11 @@ final class AddedColumn {
     List<Constraint.Rule> rules = column.constraints().stream().map(Constraint::rule).toList();
     boolean rebuilds =
         rules.stream()
-            .anyMatch(
-                rule ->
-                    (rule instanceof Constraint.Default given && isComputed(given.value()))
-                        || (standard
-                            && rule instanceof Constraint.Generated generated
-                            && generated.stored()));
+            .anyMatch(rule ->
+                (rule instanceof Constraint.Default given && isComputed(given.value()))
+                    || (standard
+                        && rule instanceof Constraint.Generated generated
+                        && generated.stored()));
     List<String> statements = new ArrayList<>();
     if (rebuilds || (standard && !rules.isEmpty() && !catalog.table(table).strict())) {
       TableDefinition present = TableDefinition.of(catalog, table);

@@ -202,11 +202,10 @@ public final class DefinitionDifferences extends TreeWalker<SQLException> {
   private boolean selectsAllColumns(QueryTree query) {
     return query.with().stream().anyMatch(table -> selectsAllColumns(table.query()))
         || query.selects().stream()
-            .anyMatch(
-                select ->
-                    select.outputs().stream()
-                        .map(QueryTree.Output::expression)
-                        .anyMatch(star -> star.form() == Form.STAR && covers(star, select.from())));
+            .anyMatch(select ->
+                select.outputs().stream()
+                    .map(QueryTree.Output::expression)
+                    .anyMatch(star -> star.form() == Form.STAR && covers(star, select.from())));
   }
 
   private boolean covers(Expression star, List<QueryTree.Join> from) {

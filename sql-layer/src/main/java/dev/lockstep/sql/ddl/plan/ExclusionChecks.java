@@ -61,10 +61,9 @@ public record ExclusionChecks(ExclusionIndex index, CatalogTable table) {
   private String ofColumns() {
     List<CatalogTable.Column> read =
         table.columns().stream()
-            .filter(
-                column ->
-                    index.expressions().stream()
-                        .anyMatch(part -> TableModel.reads(part, column.name())))
+            .filter(column ->
+                index.expressions().stream()
+                    .anyMatch(part -> TableModel.reads(part, column.name())))
             .toList();
     return read.isEmpty() || read.stream().anyMatch(column -> column.generated() || column.rowid())
         ? ""

@@ -135,9 +135,8 @@ public final class IdentityColumn {
             : keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name()))
         && !SequenceOptions.setEnd(identityOf(column).options())
         && identityOf(column).options().stream()
-            .noneMatch(
-                option ->
-                    option.kind() == SequenceOption.Kind.INCREMENT && !"1".equals(option.value()));
+            .noneMatch(option ->
+                option.kind() == SequenceOption.Kind.INCREMENT && !"1".equals(option.value()));
   }
 
   /** Returns a column's identity clause, or the one that its serial type stands for. */
@@ -180,10 +179,9 @@ public final class IdentityColumn {
             type.equals(ColumnType.INTEGER) ? "INT" : type.sql(),
             Sequence.literal(sequence),
             column.constraints().stream()
-                .filter(
-                    each ->
-                        !(each.rule() instanceof Constraint.Identity
-                            || each.rule() instanceof Constraint.Nullable))
+                .filter(each ->
+                    !(each.rule() instanceof Constraint.Identity
+                        || each.rule() instanceof Constraint.Nullable))
                 .map(each -> " " + text.of(each.span()))
                 .collect(Collectors.joining()));
   }

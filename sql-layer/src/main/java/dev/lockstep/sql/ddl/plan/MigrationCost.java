@@ -79,10 +79,8 @@ public enum MigrationCost {
         query.limits().isEmpty()
             && query.selects().stream()
                 .flatMap(select -> select.from().stream())
-                .anyMatch(
-                    join ->
-                        !(join.source() instanceof QueryTree.Named table)
-                            || hasUserRows(table.name()));
+                .anyMatch(join ->
+                    !(join.source() instanceof QueryTree.Named table) || hasUserRows(table.name()));
     return scans ? READ : NONE;
   }
 

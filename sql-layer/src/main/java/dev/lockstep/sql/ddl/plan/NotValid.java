@@ -77,10 +77,8 @@ public final class NotValid {
     return !isMarked(createTable)
         ? Stream.empty()
         : TableModel.of(createTable).clauses().stream()
-            .filter(
-                each ->
-                    each.rule() instanceof Constraint.Check
-                        && isMarked(each.span().in(createTable)));
+            .filter(each ->
+                each.rule() instanceof Constraint.Check && isMarked(each.span().in(createTable)));
   }
 
   /** Returns the statements that check all rows, and remove the constraint's mark. */

@@ -102,10 +102,9 @@ final class RedefinedColumn {
   private boolean mayAffectForeignKeys(TableModel table) throws InvalidStatementException {
     return table.column(column).constraints().stream()
         .map(Constraint::rule)
-        .anyMatch(
-            rule ->
-                rule instanceof Constraint.ForeignKey
-                    || rule instanceof Constraint.Unique
-                    || rule instanceof Constraint.Collation);
+        .anyMatch(rule ->
+            rule instanceof Constraint.ForeignKey
+                || rule instanceof Constraint.Unique
+                || rule instanceof Constraint.Collation);
   }
 }

@@ -180,21 +180,14 @@ public final class SequenceCalls extends TreeWalker<RuntimeException> {
         && Set.of(QueryTree.Connector.NEXT_ROW, QueryTree.Connector.UNION_ALL)
             .containsAll(insert.rows().connectors())
         && insert.rows().selects().stream()
-            .filter(
-                row ->
-                    key < row.outputs().size()
-                        && row.outputs()
-                            .get(key)
-                            .expression()
-                            .ungrouped()
-                            .span()
-                            .equals(value.span()))
-            .anyMatch(
-                row ->
-                    !row.distinct()
-                        && row.outputs().stream()
-                            .limit(key)
-                            .noneMatch(output -> output.expression().form() == Form.STAR));
+            .filter(row ->
+                key < row.outputs().size()
+                    && row.outputs().get(key).expression().ungrouped().span().equals(value.span()))
+            .anyMatch(row ->
+                !row.distinct()
+                    && row.outputs().stream()
+                        .limit(key)
+                        .noneMatch(output -> output.expression().form() == Form.STAR));
   }
 
   private void checkCurrentValue(Expression call) throws StatementException, SQLException {

@@ -117,9 +117,8 @@ final class TableRebuild {
     String before = Words.name(catalog.scratchName(present.name() + "_violations"));
     String violations =
         children.stream()
-            .map(
-                child ->
-                    "(SELECT count(*) FROM pragma_foreign_key_check(" + Words.string(child) + "))")
+            .map(child ->
+                "(SELECT count(*) FROM pragma_foreign_key_check(" + Words.string(child) + "))")
             .collect(Collectors.joining(" + "));
     String error =
         TableDefinition.error(

@@ -52,11 +52,10 @@ public final class SqlTexts {
   /** Returns the tokens, with names in lower case and without quotes. */
   public static List<String> tokens(String sql) {
     return Words.of(sql).tokens().stream()
-        .map(
-            token ->
-                token.isName()
-                    ? SqlNames.lower(token.unquoted(sql))
-                    : sql.substring(token.start(), token.end()))
+        .map(token ->
+            token.isName()
+                ? SqlNames.lower(token.unquoted(sql))
+                : sql.substring(token.start(), token.end()))
         .toList();
   }
 

@@ -145,9 +145,8 @@ public final class TableMerge {
       } else {
         written =
             old.stream()
-                .filter(
-                    each ->
-                        each.constraint().name() == null || each.constraint().name().equals(name))
+                .filter(each ->
+                    each.constraint().name() == null || each.constraint().name().equals(name))
                 .filter(each -> SqlTexts.areAlike(each.stored(), stored))
                 .map(WrittenTable.Computation::written)
                 .findFirst()

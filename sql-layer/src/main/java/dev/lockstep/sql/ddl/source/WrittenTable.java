@@ -42,10 +42,8 @@ public final class WrittenTable {
     Map<TableText.Place, List<Constraint>> originals = written.computations();
     stored
         .computations()
-        .forEach(
-            (place, constraints) ->
-                computations.put(
-                    place, pair(constraints, originals.getOrDefault(place, List.of()))));
+        .forEach((place, constraints) ->
+            computations.put(place, pair(constraints, originals.getOrDefault(place, List.of()))));
   }
 
   private List<Computation> pair(List<Constraint> constraints, List<Constraint> originals) {

@@ -100,11 +100,10 @@ record Creation(
   /** Overwrites clauses with spaces, which keeps the positions of errors. */
   private String without(List<Range> clauses) {
     return words
-        .replaceEach(
-            i ->
-                clauses.stream().anyMatch(clause -> clause.contains(i))
-                    ? " ".repeat(words.text(i, i + 1).length())
-                    : null)
+        .replaceEach(i ->
+            clauses.stream().anyMatch(clause -> clause.contains(i))
+                ? " ".repeat(words.text(i, i + 1).length())
+                : null)
         .stripTrailing();
   }
 }

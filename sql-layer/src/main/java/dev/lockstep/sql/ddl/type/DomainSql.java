@@ -32,10 +32,9 @@ public final class DomainSql {
     boolean inherits =
         domain.defaultValue() != null
             && column.constraints().stream()
-                .noneMatch(
-                    each ->
-                        each.rule() instanceof Constraint.Default
-                            || each.rule() instanceof Constraint.Generated);
+                .noneMatch(each ->
+                    each.rule() instanceof Constraint.Default
+                        || each.rule() instanceof Constraint.Generated);
     return domain.typeFor(column.constraints())
         + " "
         + opening(domain)

@@ -110,20 +110,19 @@ public record Instruction(
 
   /** Reads the current row directly, which is faster than the getters of a result set. */
   private static Instruction read(int at, CoreStatement explain) throws SQLException {
-    return explain.pointer.safeRun(
-        (database, row) -> {
-          String opcode = database.column_text(row, 1);
-          return new Instruction(
-              at,
-              at - database.column_int(row, 0),
-              opcode,
-              database.column_int(row, 2),
-              database.column_int(row, 3),
-              database.column_int(row, 4),
-              database.column_text(row, 5),
-              database.column_int(row, 6),
-              TRAITS.get(opcode));
-        });
+    return explain.pointer.safeRun((database, row) -> {
+      String opcode = database.column_text(row, 1);
+      return new Instruction(
+          at,
+          at - database.column_int(row, 0),
+          opcode,
+          database.column_int(row, 2),
+          database.column_int(row, 3),
+          database.column_int(row, 4),
+          database.column_text(row, 5),
+          database.column_int(row, 6),
+          TRAITS.get(opcode));
+    });
   }
 
   /** Returns the instruction's index in its own program. */

@@ -22,11 +22,10 @@ final class PushDown {
   /** Whether a condition with this expression may move into one of the scope's sources. */
   static boolean mayMove(Expression expression, Scope scope) {
     return !scope.spansSources(expression)
-        && !expression.contains(
-            part ->
-                FunctionTable.isVolatileCall(part)
-                    || part.isAggregateCall()
-                    || Inlining.isWindowCall(part));
+        && !expression.contains(part ->
+            FunctionTable.isVolatileCall(part)
+                || part.isAggregateCall()
+                || Inlining.isWindowCall(part));
   }
 
   /**

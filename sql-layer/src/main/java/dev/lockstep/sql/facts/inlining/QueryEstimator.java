@@ -268,11 +268,10 @@ final class QueryEstimator {
   private static boolean isRecursive(CommonTable table) {
     return table.query().selects().stream()
         .flatMap(select -> select.from().stream())
-        .anyMatch(
-            join ->
-                join.source() instanceof QueryTree.Named named
-                    && named.schema() == null
-                    && SqlNames.same(named.name(), table.name()));
+        .anyMatch(join ->
+            join.source() instanceof QueryTree.Named named
+                && named.schema() == null
+                && SqlNames.same(named.name(), table.name()));
   }
 
   SourceSize tableOrView(String name, Use use) throws StatementException, SQLException {

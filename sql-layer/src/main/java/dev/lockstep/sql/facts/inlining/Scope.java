@@ -111,10 +111,9 @@ final class Scope {
 
   /** Whether the expression names a column of one of the sources from {@code first} on. */
   boolean namesSourceFrom(int first, Expression expression) {
-    return expression.contains(
-        part ->
-            part.form() == Expression.Form.COLUMN
-                && sources.indexOf(sourceOf(part.qualifier(), part.name())) >= first);
+    return expression.contains(part ->
+        part.form() == Expression.Form.COLUMN
+            && sources.indexOf(sourceOf(part.qualifier(), part.name())) >= first);
   }
 
   /** Returns the size of a column reference. The qualifier may be null. */
@@ -133,11 +132,10 @@ final class Scope {
   /** Whether the expression names columns of several sources. Outer queries count as one. */
   boolean spansSources(Expression expression) {
     Set<Source> named = new HashSet<>();
-    return expression.contains(
-        part ->
-            part.form() == Expression.Form.COLUMN
-                && named.add(sourceOf(part.qualifier(), part.name()))
-                && named.size() > 1);
+    return expression.contains(part ->
+        part.form() == Expression.Form.COLUMN
+            && named.add(sourceOf(part.qualifier(), part.name()))
+            && named.size() > 1);
   }
 
   private Source sourceOf(String qualifier, String name) {
@@ -156,13 +154,11 @@ final class Scope {
     return Stream.concat(sources.stream(), qualifier == null ? Stream.empty() : aliased.stream())
         .filter(source -> source.matches(qualifier))
         .flatMap(source -> source.size().columns.stream())
-        .map(
-            each ->
-                qualifier == null
-                    ? new Column(
-                        each.name(),
-                        coalesced.getOrDefault(SqlNames.lower(each.name()), each.size()))
-                    : each)
+        .map(each ->
+            qualifier == null
+                ? new Column(
+                    each.name(), coalesced.getOrDefault(SqlNames.lower(each.name()), each.size()))
+                : each)
         .toList();
   }
 }

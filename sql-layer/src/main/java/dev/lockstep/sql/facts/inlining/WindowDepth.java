@@ -68,9 +68,8 @@ final class WindowDepth extends TreeWalker<RuntimeException> {
   private static boolean isReadBesideWindow(String view, StoredSources stored) throws SQLException {
     return stored.viewsAndTriggers().stream()
         .map(definition -> new WindowDepth(SqlParser.tryParse(definition.sql())))
-        .anyMatch(
-            reader ->
-                reader.hasSubqueryBesideWindow && reader.withViews(stored).sources.contains(view));
+        .anyMatch(reader ->
+            reader.hasSubqueryBesideWindow && reader.withViews(stored).sources.contains(view));
   }
 
   /** Also visits the views that the statement reads, directly or through other views. */

@@ -22,9 +22,8 @@ public final class ExistingRows {
       int keysMax) {
     List<KeyRange> stored =
         changes.stream()
-            .filter(
-                change ->
-                    !change.isCounter() && !statement.insertOnlyTables.contains(change.table()))
+            .filter(change ->
+                !change.isCounter() && !statement.insertOnlyTables.contains(change.table()))
             .toList();
     if (parameterRows.size() > keysMax || stored.stream().allMatch(KeyRange::isOneRow)) {
       return stored;

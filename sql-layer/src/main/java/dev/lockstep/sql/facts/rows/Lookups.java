@@ -227,11 +227,10 @@ final class Lookups {
   static boolean isOneSearch(Scan scan, KeyRange range) {
     return !scan.conditions.isEmpty()
         && scan.conditions.stream()
-            .allMatch(
-                c ->
-                    c instanceof Between
-                        ? isKnown(c, range.interval(c.axis()))
-                        : range.fixes(c.axis()));
+            .allMatch(c ->
+                c instanceof Between
+                    ? isKnown(c, range.interval(c.axis()))
+                    : range.fixes(c.axis()));
   }
 
   private static boolean isKnown(Condition condition, Interval interval) {

@@ -110,12 +110,11 @@ final class Scan {
   /** Returns the pattern parameters whose prefixes bound this scan. */
   Stream<PatternParameter> patterns() {
     return terms()
-        .flatMap(
-            term ->
-                term instanceof Term.PrefixBound prefix
-                        && prefix.text() instanceof Term.PatternBound bound
-                    ? Stream.of(bound.pattern())
-                    : Stream.empty());
+        .flatMap(term ->
+            term instanceof Term.PrefixBound prefix
+                    && prefix.text() instanceof Term.PatternBound bound
+                ? Stream.of(bound.pattern())
+                : Stream.empty());
   }
 
   boolean hasConstantKey() {

@@ -124,17 +124,16 @@ final class ScanFinder {
    * @param updated the columns that the statement sets, by table
    */
   void replaceFixedCells(Scan scan, Map<Table, Long> updated) {
-    scan.conditions.replaceAll(
-        condition ->
-            condition instanceof Equal equal
-                ? new Equal(
-                    equal.axis(),
-                    equal.terms().stream()
-                        .flatMap(term -> fixed(term, updated).stream())
-                        .distinct()
-                        .toList(),
-                    equal.skipsNull())
-                : condition);
+    scan.conditions.replaceAll(condition ->
+        condition instanceof Equal equal
+            ? new Equal(
+                equal.axis(),
+                equal.terms().stream()
+                    .flatMap(term -> fixed(term, updated).stream())
+                    .distinct()
+                    .toList(),
+                equal.skipsNull())
+            : condition);
   }
 
   private List<Term> fixed(Term term, Map<Table, Long> updated) {
@@ -193,10 +192,8 @@ final class ScanFinder {
         // A rowid that is generated or reserved cannot conflict with an existing row.
         terms =
             terms.stream()
-                .filter(
-                    term ->
-                        !(term instanceof Term.NewRowid
-                            || term.origin() instanceof Term.ReservedKey))
+                .filter(term ->
+                    !(term instanceof Term.NewRowid || term.origin() instanceof Term.ReservedKey))
                 .toList();
       }
       addEqual(scan, field, terms, seek.is("NoConflict"));
@@ -331,10 +328,8 @@ final class ScanFinder {
    */
   private Instruction stepOf(Instruction seek) {
     return control.all(ascends(seek) ? "Next" : "Prev", seek.p1(), seek).stream()
-        .filter(
-            op ->
-                op.target() > seek.at()
-                    && data.seeks(seek.p1(), code.get(op.target())).contains(seek))
+        .filter(op ->
+            op.target() > seek.at() && data.seeks(seek.p1(), code.get(op.target())).contains(seek))
         .findFirst()
         .orElse(null);
   }

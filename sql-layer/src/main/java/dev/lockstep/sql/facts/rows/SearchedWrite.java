@@ -175,10 +175,9 @@ public final class SearchedWrite {
   /** A subquery may hide a call in a view, which only the bytecode shows. */
   private static boolean mayBeRandom(Expression where, List<Instruction> code) {
     return RANDOM_FUNCTIONS.stream()
-        .anyMatch(
-            function ->
-                where.contains(node -> node.isCallOf(function))
-                    || (hasSubquery(where) && code.stream().anyMatch(op -> op.calls(function))));
+        .anyMatch(function ->
+            where.contains(node -> node.isCallOf(function))
+                || (hasSubquery(where) && code.stream().anyMatch(op -> op.calls(function))));
   }
 
   private static boolean hasSubquery(Expression expression) {
@@ -235,10 +234,9 @@ public final class SearchedWrite {
     }
     return keys.stream()
         .skip(1)
-        .filter(
-            unique ->
-                Arrays.stream(unique)
-                    .allMatch(axis -> table.notNull.contains(table.axes.get(axis).column())))
+        .filter(unique ->
+            Arrays.stream(unique)
+                .allMatch(axis -> table.notNull.contains(table.axes.get(axis).column())))
         .findFirst()
         .orElse(keys.get(0));
   }

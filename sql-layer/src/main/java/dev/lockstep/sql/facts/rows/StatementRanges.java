@@ -107,10 +107,9 @@ public final class StatementRanges {
     patterns = scans.stream().flatMap(Scan::patterns).distinct().toList();
     resolvable =
         scans.stream()
-            .filter(
-                scan ->
-                    scan.limit != null
-                        || scan.cells().stream().anyMatch(cell -> !sourcesOf(cell).isEmpty()))
+            .filter(scan ->
+                scan.limit != null
+                    || scan.cells().stream().anyMatch(cell -> !sourcesOf(cell).isEmpty()))
             .collect(Collectors.toUnmodifiableSet());
     appendedTables =
         writes.stream()
@@ -313,11 +312,8 @@ public final class StatementRanges {
     long counterUses =
         -2
             * code.stream()
-                .filter(
-                    op ->
-                        op.is("OpenWrite")
-                            && op.p3() == 0
-                            && schema.tableOf(op.p2()).equals(COUNTERS))
+                .filter(op ->
+                    op.is("OpenWrite") && op.p3() == 0 && schema.tableOf(op.p2()).equals(COUNTERS))
                 .count();
     Set<String> virtualTables = new HashSet<>();
     for (Instruction op : code) {

@@ -155,11 +155,10 @@ public final class DefaultValues {
           all.stream()
               .filter(column -> SqlNames.same(column.name(), name))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new InvalidStatementException(
-                          SqlState.UNDEFINED_COLUMN.code(),
-                          "table " + target.table() + " has no column named " + name)));
+              .orElseThrow(() ->
+                  new InvalidStatementException(
+                      SqlState.UNDEFINED_COLUMN.code(),
+                      "table " + target.table() + " has no column named " + name)));
     }
     return chosen;
   }

@@ -48,22 +48,20 @@ public final class CollationKeys {
     return !collation.isIcu()
         ? values
         : values.stream()
-            .map(
-                value ->
-                    value.is(Kind.NULL)
-                        ? value
-                        : value.with(collation.key().around(value.sql()), SqlType.DYNAMIC))
+            .map(value ->
+                value.is(Kind.NULL)
+                    ? value
+                    : value.with(collation.key().around(value.sql()), SqlType.DYNAMIC))
             .toList();
   }
 
   /** Whether an expression could be taken for one with a collation of ICU. */
   public static boolean mayUseIcu(Bound node, Site site) {
     return site.catalog().collations().ofDatabase().isIcu()
-        || node.contains(
-            part -> {
-              DerivedCollation own = part.type().collation();
-              return own != null && own.collation().isIcu();
-            });
+        || node.contains(part -> {
+          DerivedCollation own = part.type().collation();
+          return own != null && own.collation().isIcu();
+        });
   }
 
   /**

@@ -63,12 +63,11 @@ public final class DecimalOrder {
    */
   public Operand withBoundOnHeads(Operand comparison, List<Operand> sides) {
     List<Several> rows = new ArrayList<>();
-    sides.forEach(
-        side -> {
-          if (side.otherForms() instanceof Several several) {
-            rows.add(several);
-          }
-        });
+    sides.forEach(side -> {
+      if (side.otherForms() instanceof Several several) {
+        rows.add(several);
+      }
+    });
     Bound node = comparison.bound();
     String operator = node.name();
     if (rows.size() < sides.size()

@@ -61,11 +61,9 @@ public final class LongDecimals {
 
   /** Whether an expression has a column, or a lowered part, that may hold long values. */
   public static boolean readsWideColumn(Bound node) {
-    return node.contains(
-        part ->
-            part.type().isWide()
-                && (part.meaning() instanceof Reference
-                    || part.meaning() instanceof Meaning.Lowered));
+    return node.contains(part ->
+        part.type().isWide()
+            && (part.meaning() instanceof Reference || part.meaning() instanceof Meaning.Lowered));
   }
 
   private boolean isInUpgrade() {
@@ -194,12 +192,9 @@ public final class LongDecimals {
     try {
       return context.site().catalog().indexesWith("'" + calculation.plainFormula()).stream()
           .map(SqlNames::lower)
-          .anyMatch(
-              index ->
-                  !node.contains(
-                      part ->
-                          part.form() == Form.COLUMN
-                              && !index.contains(SqlNames.lower(part.name()))));
+          .anyMatch(index ->
+              !node.contains(part ->
+                  part.form() == Form.COLUMN && !index.contains(SqlNames.lower(part.name()))));
     } catch (SQLException e) {
       throw new IllegalStateException("cannot read the indexes", e);
     }
@@ -265,13 +260,12 @@ public final class LongDecimals {
             && (original.node() == null
                 || original
                     .bound()
-                    .contains(
-                        part ->
-                            part.type().scale() < 0
-                                && (part.isSubquery()
-                                    || part.meaning().isAggregate()
-                                    || (part.meaning() instanceof Reference
-                                        && !RowRules.isColumn(part)))));
+                    .contains(part ->
+                        part.type().scale() < 0
+                            && (part.isSubquery()
+                                || part.meaning().isAggregate()
+                                || (part.meaning() instanceof Reference
+                                    && !RowRules.isColumn(part)))));
     return wasRounded && calculation != null && rounded.type().scale() > 0
         ? rounded.marked(
             "lockstep_number('q', %s)".formatted(calculation.callFor("value")), rounded.type())

@@ -43,11 +43,10 @@ public final class Padding {
       return operands;
     }
     return operands.stream()
-        .map(
-            operand ->
-                operand.type().countsAsVarchar() && !operand.adapts()
-                    ? trimmed(operand)
-                    : withoutPadding(operand))
+        .map(operand ->
+            operand.type().countsAsVarchar() && !operand.adapts()
+                ? trimmed(operand)
+                : withoutPadding(operand))
         .toList();
   }
 

@@ -232,12 +232,11 @@ public final class Parameters {
    */
   public Set<Integer> conflicting() {
     Set<Integer> conflicting = new HashSet<>();
-    byNumber.forEach(
-        (number, uses) -> {
-          if (uses.size() > 1 && uses.stream().map(Occurrence::effect).distinct().count() > 1) {
-            conflicting.add(number);
-          }
-        });
+    byNumber.forEach((number, uses) -> {
+      if (uses.size() > 1 && uses.stream().map(Occurrence::effect).distinct().count() > 1) {
+        conflicting.add(number);
+      }
+    });
     return conflicting;
   }
 

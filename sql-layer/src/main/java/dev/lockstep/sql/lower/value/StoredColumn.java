@@ -43,23 +43,21 @@ public record StoredColumn(String table, String name) {
 
   /** Whether an inverted index reads a column of the expression. */
   public static boolean isInvertedIn(Bound expression, Context context) {
-    return expression.contains(
-        part -> {
-          StoredColumn column = of(part);
-          return column != null
-              && context.indexes().invertedOf(column.table).stream()
-                  .anyMatch(index -> index.reads(column.name));
-        });
+    return expression.contains(part -> {
+      StoredColumn column = of(part);
+      return column != null
+          && context.indexes().invertedOf(column.table).stream()
+              .anyMatch(index -> index.reads(column.name));
+    });
   }
 
   /** Whether an index that passes a test reads a column of the expression. */
   public static boolean isIndexedIn(Bound expression, Context context, Predicate<TableIndex> test) {
-    return expression.contains(
-        part -> {
-          StoredColumn column = of(part);
-          return column != null
-              && context.indexes().of(column.table).stream()
-                  .anyMatch(each -> each.reads(column.name) && test.test(each));
-        });
+    return expression.contains(part -> {
+      StoredColumn column = of(part);
+      return column != null
+          && context.indexes().of(column.table).stream()
+              .anyMatch(each -> each.reads(column.name) && test.test(each));
+    });
   }
 }

@@ -68,11 +68,10 @@ public final class PlanNames {
         index == null ? null : texts("SELECT lower(name) FROM pragma_index_info(?)", index);
     ConstraintNames names = new ConstraintNames(table.model());
     return names.constraints().stream()
-        .filter(
-            key ->
-                key.kind() == TableModel.Kind.PRIMARY_KEY
-                    ? columns == null || columns.equals(names.columnsOf(key))
-                    : key.kind() == TableModel.Kind.UNIQUE && names.columnsOf(key).equals(columns))
+        .filter(key ->
+            key.kind() == TableModel.Kind.PRIMARY_KEY
+                ? columns == null || columns.equals(names.columnsOf(key))
+                : key.kind() == TableModel.Kind.UNIQUE && names.columnsOf(key).equals(columns))
         .map(names::of)
         .findFirst()
         .orElse(Objects.requireNonNullElse(index, "rowid"));

@@ -161,12 +161,11 @@ final class TableConditions {
 
   private List<Bound> columnsIn(Bound value) {
     List<Bound> columns = new ArrayList<>();
-    value.forEach(
-        node -> {
-          if (node.meaning() instanceof Reference name && isTable.test(name.source())) {
-            columns.add(node);
-          }
-        });
+    value.forEach(node -> {
+      if (node.meaning() instanceof Reference name && isTable.test(name.source())) {
+        columns.add(node);
+      }
+    });
     return columns;
   }
 

@@ -105,12 +105,11 @@ public final class TableReads {
 
   private void visitSubqueries(List<Bound> expressions) {
     for (Bound expression : expressions) {
-      expression.forEach(
-          node -> {
-            if (node.meaning() instanceof Subquery subquery) {
-              visit(subquery.query());
-            }
-          });
+      expression.forEach(node -> {
+        if (node.meaning() instanceof Subquery subquery) {
+          visit(subquery.query());
+        }
+      });
     }
   }
 

@@ -98,9 +98,8 @@ public final class Alternatives {
     }
     String tokens =
         IntStream.range(0, words.size())
-            .mapToObj(
-                i ->
-                    words.is(i, SqlToken.Type.STRING) ? "''" : SqlNames.upper(words.text(i, i + 1)))
+            .mapToObj(i ->
+                words.is(i, SqlToken.Type.STRING) ? "''" : SqlNames.upper(words.text(i, i + 1)))
             .collect(Collectors.joining(" "));
     return ALL.stream()
         .filter(each -> SqlNames.upper(near.group(1)).matches(each.near()))

@@ -127,11 +127,8 @@ public final class StandardSql {
 
   /** Removes the N from {@code N'text'} literals, since all strings are Unicode anyway. */
   private static String withoutNationalPrefixes(Words words) {
-    return words.replaceEach(
-        i ->
-            words.are(i, "N") && words.sql().startsWith("'", words.tokens().get(i).end())
-                ? ""
-                : null);
+    return words.replaceEach(i ->
+        words.are(i, "N") && words.sql().startsWith("'", words.tokens().get(i).end()) ? "" : null);
   }
 
   /**

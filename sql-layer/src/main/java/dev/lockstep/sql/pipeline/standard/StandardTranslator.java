@@ -247,22 +247,20 @@ public final class StandardTranslator {
   private static boolean hasStarInReturning(Words lowered) {
     return IntStream.range(0, lowered.size())
         .dropWhile(i -> !lowered.are(i, "RETURNING"))
-        .anyMatch(
-            i ->
-                lowered.isSymbol(i, '*')
-                    && (lowered.are(i - 1, "RETURNING") || lowered.isSymbol(i - 1, ',')));
+        .anyMatch(i ->
+            lowered.isSymbol(i, '*')
+                && (lowered.are(i - 1, "RETURNING") || lowered.isSymbol(i - 1, ',')));
   }
 
   private static boolean callsNodeFunctions(String sql) {
     // In upper case, such a name is a type in a cast.
     return SqlTokens.of(sql).stream()
-        .anyMatch(
-            token ->
-                token.isName()
-                    && token.unquoted(sql).startsWith("lockstep_")
-                    && !token.isWord(sql, CancelFunction.CANCEL)
-                    && !token.isWord(sql, CancelFunction.TERMINATE)
-                    && sql.startsWith("(", token.end()));
+        .anyMatch(token ->
+            token.isName()
+                && token.unquoted(sql).startsWith("lockstep_")
+                && !token.isWord(sql, CancelFunction.CANCEL)
+                && !token.isWord(sql, CancelFunction.TERMINATE)
+                && sql.startsWith("(", token.end()));
   }
 
   private static Map<Integer, Collation> collationsOf(Relation result) {

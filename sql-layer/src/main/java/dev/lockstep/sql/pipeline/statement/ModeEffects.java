@@ -71,14 +71,13 @@ public record ModeEffects(
       return parameters;
     }
     return parameters.stream()
-        .map(
-            each ->
-                each.use() == Use.COMPARE
-                        && each.type().kind() == ColumnType.Kind.DATE
-                        && each.number() <= types.size()
-                        && UNKNOWN_TYPE.equals(types.get(each.number() - 1))
-                    ? new ParameterCoercion(each.number(), each.type(), Use.ASSIGN, each.column())
-                    : each)
+        .map(each ->
+            each.use() == Use.COMPARE
+                    && each.type().kind() == ColumnType.Kind.DATE
+                    && each.number() <= types.size()
+                    && UNKNOWN_TYPE.equals(types.get(each.number() - 1))
+                ? new ParameterCoercion(each.number(), each.type(), Use.ASSIGN, each.column())
+                : each)
         .toList();
   }
 

@@ -118,15 +118,14 @@ public record ProgramFacts(
   ProgramFacts withReturning(String clause) {
     Set<String> answers = new HashSet<>();
     RoutineProgram changed =
-        code.map(
-            op -> {
-              if (!(op instanceof Op.Answer answer)) {
-                return op;
-              }
-              Op.Sql sql = answer.sql();
-              answers.add(sql.text());
-              return new Op.Answer(op.line(), sql.with(sql.text() + clause, sql.arguments()));
-            });
+        code.map(op -> {
+          if (!(op instanceof Op.Answer answer)) {
+            return op;
+          }
+          Op.Sql sql = answer.sql();
+          answers.add(sql.text());
+          return new Op.Answer(op.line(), sql.with(sql.text() + clause, sql.arguments()));
+        });
     List<Part> all = new ArrayList<>(parts);
     for (Part part : parts) {
       AnalyzedStatement write = part.statement();

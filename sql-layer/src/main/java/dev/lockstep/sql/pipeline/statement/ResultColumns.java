@@ -16,19 +16,18 @@ public final class ResultColumns {
    */
   public static List<ColumnInfo> of(PreparedStatement statement) throws SQLException {
     return ((CoreStatement) statement)
-        .pointer.safeRun(
-            (database, pointer) -> {
-              int count = database.column_count(pointer);
-              List<ColumnInfo> columns = new ArrayList<>(count);
-              for (int i = 0; i < count; i++) {
-                columns.add(
-                    column(
-                        text(database.column_name(pointer, i)),
-                        text(database.column_table_name(pointer, i)),
-                        text(database.column_decltype(pointer, i))));
-              }
-              return columns;
-            });
+        .pointer.safeRun((database, pointer) -> {
+          int count = database.column_count(pointer);
+          List<ColumnInfo> columns = new ArrayList<>(count);
+          for (int i = 0; i < count; i++) {
+            columns.add(
+                column(
+                    text(database.column_name(pointer, i)),
+                    text(database.column_table_name(pointer, i)),
+                    text(database.column_decltype(pointer, i))));
+          }
+          return columns;
+        });
   }
 
   /**

@@ -60,10 +60,9 @@ public final class BlockUnroller {
     return (namespace.options().dialect().isInUpgrade() || !dependsOnSteps(block, namespace))
         && block.body().flattened().stream()
             .filter(Stepwise::isNeededBy)
-            .allMatch(
-                each ->
-                    each instanceof PlStatement.Sql sql
-                        && !sql.keyword().matches("OPEN|FETCH|MOVE|CLOSE|WITH|DO"));
+            .allMatch(each ->
+                each instanceof PlStatement.Sql sql
+                    && !sql.keyword().matches("OPEN|FETCH|MOVE|CLOSE|WITH|DO"));
   }
 
   /** Whether a block calls a routine that needs steps, or handles an error that rows cause. */

@@ -152,11 +152,10 @@ final class StatementParts {
   private static Stream<String> ownTexts(PlStatement statement) {
     if (statement instanceof PlStatement.Block block) {
       return block.declarations().stream()
-          .map(
-              each ->
-                  each instanceof PlStatement.Variable variable
-                      ? variable.initial()
-                      : ((PlStatement.Alias) each).target());
+          .map(each ->
+              each instanceof PlStatement.Variable variable
+                  ? variable.initial()
+                  : ((PlStatement.Alias) each).target());
     } else if (statement instanceof PlStatement.Assign assign) {
       return Stream.of(assign.value());
     } else if (statement instanceof PlStatement.If choice) {

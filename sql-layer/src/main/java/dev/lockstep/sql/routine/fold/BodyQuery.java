@@ -31,9 +31,8 @@ record BodyQuery(String sql, QueryTree tree, Catalog catalog) {
         && outputs.get(outputs.size() - 1).span().end() == tree.span().end()
         && outputs.stream()
             .map(QueryTree.Output::expression)
-            .noneMatch(
-                value ->
-                    OuterReferences.usesOtherRows(value) || value.contains(SetFunctions::isCall));
+            .noneMatch(value ->
+                OuterReferences.usesOtherRows(value) || value.contains(SetFunctions::isCall));
   }
 
   /** Returns an expression for each column of the first row, which is NULL if there is none. */

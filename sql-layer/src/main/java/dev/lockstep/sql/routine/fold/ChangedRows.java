@@ -53,11 +53,10 @@ final class ChangedRows {
         && test.operand(0).form() == Form.COLUMN
         && SqlNames.same(column, test.operand(0).name())
         && !test.operand(1)
-            .contains(
-                node ->
-                    node.form() == Form.COLUMN
-                        || node.form() == Form.QUANTIFIED
-                        || node.query() != null
-                        || FunctionTable.isVolatileCall(node));
+            .contains(node ->
+                node.form() == Form.COLUMN
+                    || node.form() == Form.QUANTIFIED
+                    || node.query() != null
+                    || FunctionTable.isVolatileCall(node));
   }
 }

@@ -261,9 +261,8 @@ final class FunctionBody extends BodyEvaluator {
   private String list(List<String> values) {
     Iterator<String> value = values.iterator();
     StringJoiner list = new StringJoiner(", ");
-    outputs.forEach(
-        (name, slot) ->
-            list.add(slot.type.assigned(value.next()) + " AS " + SqlNames.quoted(name)));
+    outputs.forEach((name, slot) ->
+        list.add(slot.type.assigned(value.next()) + " AS " + SqlNames.quoted(name)));
     return list.toString();
   }
 

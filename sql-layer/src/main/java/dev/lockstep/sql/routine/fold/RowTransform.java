@@ -85,13 +85,12 @@ final class RowTransform {
           stack.firing(trigger).push(catalog.routines().withoutInputs(trigger.function()));
       new TriggerBody(inside, bindings, trigger, event, row(stored), newRow).evaluate();
     }
-    initial.forEach(
-        (column, before) -> {
-          String value = newRow.fields().get(column).value;
-          if (!value.equals(before)) {
-            assigned.put(column, value);
-          }
-        });
+    initial.forEach((column, before) -> {
+      String value = newRow.fields().get(column).value;
+      if (!value.equals(before)) {
+        assigned.put(column, value);
+      }
+    });
     needed =
         bindings.neededBy(Stream.concat(checks().stream(), assigned.values().stream()).toList());
     lower(translator);

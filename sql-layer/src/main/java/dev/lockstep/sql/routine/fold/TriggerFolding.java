@@ -140,11 +140,10 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
         .forEach(column -> assigned.add(column.name()));
     return catalog.routines().triggersOf(table).stream()
         .filter(trigger -> trigger.isFolded() && trigger.events().contains(event))
-        .filter(
-            trigger ->
-                event != Event.UPDATE
-                    || trigger.columns().isEmpty()
-                    || trigger.columns().stream().anyMatch(assigned::contains))
+        .filter(trigger ->
+            event != Event.UPDATE
+                || trigger.columns().isEmpty()
+                || trigger.columns().stream().anyMatch(assigned::contains))
         .toList();
   }
 

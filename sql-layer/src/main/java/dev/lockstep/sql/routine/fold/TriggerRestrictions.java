@@ -41,10 +41,9 @@ public record TriggerRestrictions(TriggerFolding folding) {
   public List<String> warnings(FunctionTrigger trigger) {
     boolean hasNotice =
         folding.catalog().routines().withoutInputs(trigger.function()).body().flattened().stream()
-            .anyMatch(
-                each ->
-                    each instanceof PlStatement.Raise raise
-                        && raise.level() != PlStatement.Level.EXCEPTION);
+            .anyMatch(each ->
+                each instanceof PlStatement.Raise raise
+                    && raise.level() != PlStatement.Level.EXCEPTION);
     return hasNotice
         ? List.of("the BEFORE trigger " + trigger.name() + " sends no notices or warnings")
         : List.of();

@@ -182,11 +182,10 @@ final class Assembler {
         firstUnbound = new Unbound(line, e.error().message());
       }
       String state = e.error().sqlState();
-      postpone(
-          () ->
-              raise(
-                  mayHideErrors && PERHAPS_MISSING.contains(state) ? Refusal.UNSUPPORTED : state,
-                  e.error().message()));
+      postpone(() ->
+          raise(
+              mayHideErrors && PERHAPS_MISSING.contains(state) ? Refusal.UNSUPPORTED : state,
+              e.error().message()));
     }
   }
 

@@ -184,9 +184,8 @@ final class BodyCompiler {
     Slot message = code.slot(VariableType.TEXT, Set.of(Slot.Rule.CONSTANT, Slot.Rule.WORDING));
     int error = code.register();
     List<Label> starts = block.handlers().stream().map(handler -> new Label()).toList();
-    code.add(
-        line ->
-            new Op.Try(line, handlers(block, starts), error, state.register(), message.register()));
+    code.add(line ->
+        new Op.Try(line, handlers(block, starts), error, state.register(), message.register()));
     Scope guarded = scope.nested();
     guarded.openTries++;
     statements(block.body(), guarded);

@@ -42,10 +42,9 @@ public record DeferredFiring(Catalog catalog, StatementTranslator translator) {
   public AnalyzedStatement of(SetConstraints command) throws StatementException, SQLException {
     List<FunctionTrigger> triggers =
         triggersOf(command).stream()
-            .filter(
-                each ->
-                    each.kind().isDeferrable()
-                        && catalog.routines().triggersOf(each.table()).contains(each))
+            .filter(each ->
+                each.kind().isDeferrable()
+                    && catalog.routines().triggersOf(each.table()).contains(each))
             .toList();
     if (triggers.isEmpty() && (!command.endsTransaction() || catalog.dialect().isInUpgrade())) {
       return null;

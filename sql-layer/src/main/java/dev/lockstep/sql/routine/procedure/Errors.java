@@ -147,16 +147,15 @@ record Errors(Unit unit, Status status) {
     Assembler.Label holds = new Assembler.Label();
     String condition = unit.resolve(assertion.condition(), scope);
     unit.code.jumpIf(unit.values.evaluate(condition, VariableType.BOOLEAN).register(), holds);
-    unit.code.attempt(
-        () -> {
-          String text = "'assertion failed'";
-          if (assertion.message() != null) {
-            text = "coalesce(" + shown(assertion.message(), scope.nested()) + ", " + text + ")";
-          }
-          int message = unit.values.evaluate(text, VariableType.TEXT).register();
-          int state = unit.code.constant("P0004");
-          unit.code.add(line -> new Op.Raise(line, false, state, message, Op.NONE, Op.NONE));
-        });
+    unit.code.attempt(() -> {
+      String text = "'assertion failed'";
+      if (assertion.message() != null) {
+        text = "coalesce(" + shown(assertion.message(), scope.nested()) + ", " + text + ")";
+      }
+      int message = unit.values.evaluate(text, VariableType.TEXT).register();
+      int state = unit.code.constant("P0004");
+      unit.code.add(line -> new Op.Raise(line, false, state, message, Op.NONE, Op.NONE));
+    });
     unit.code.place(holds);
   }
 

@@ -208,10 +208,9 @@ public final class ProgramCompiler {
         new RoutineProgram(
             main.bound.count,
             columns.stream()
-                .map(
-                    each ->
-                        new RoutineProgram.Column(
-                            each.name(), Objects.toString(each.type().name(), "")))
+                .map(each ->
+                    new RoutineProgram.Column(
+                        each.name(), Objects.toString(each.type().name(), "")))
                 .toList(),
             entries.stream()
                 .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
@@ -262,9 +261,8 @@ public final class ProgramCompiler {
             .flatMap(routine -> routine.code().stream())
             .flatMap(op -> op instanceof Op.Try block ? block.handlers().stream() : Stream.empty())
             .map(Op.Handler::prefix)
-            .anyMatch(
-                prefix ->
-                    !prefix.isEmpty() && SqlState.LOCK_NOT_AVAILABLE.code().startsWith(prefix))) {
+            .anyMatch(prefix ->
+                !prefix.isEmpty() && SqlState.LOCK_NOT_AVAILABLE.code().startsWith(prefix))) {
       throw Refusal.unsupported(
           "a routine cannot handle lock_not_available after NOWAIT; use SKIP LOCKED and FOUND");
     }

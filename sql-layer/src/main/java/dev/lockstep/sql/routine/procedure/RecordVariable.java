@@ -63,10 +63,8 @@ final class RecordVariable {
   }
 
   private void setCurrent(int flag) {
-    code.postpone(
-        () ->
-            shapes.forEach(
-                each -> code.load(each.isCurrent() == flag ? 1L : 0L, each.isCurrent())));
+    code.postpone(() ->
+        shapes.forEach(each -> code.load(each.isCurrent() == flag ? 1L : 0L, each.isCurrent())));
   }
 
   /** Returns the shape that a use sees, and writes the check for it. */
@@ -79,12 +77,11 @@ final class RecordVariable {
     }
     Shape shape = latest;
     boolean isCertain = isFixed || scope.isAssigned(this);
-    code.postpone(
-        () -> {
-          if (!isCertain || shapes.size() > 1) {
-            check(shape, unassigned);
-          }
-        });
+    code.postpone(() -> {
+      if (!isCertain || shapes.size() > 1) {
+        check(shape, unassigned);
+      }
+    });
     scope.noteAssigned(this);
     return shape;
   }

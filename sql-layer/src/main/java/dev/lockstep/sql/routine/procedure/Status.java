@@ -73,16 +73,14 @@ final class Status {
     Assembler.Label many = new Assembler.Label();
     Assembler.Label end = new Assembler.Label();
     int error = code.register();
-    code.add(
-        line ->
-            new Op.Try(
-                line,
-                List.of(
-                    new Op.Handler("P0002", none.address()),
-                    new Op.Handler("P0003", many.address())),
-                error,
-                Op.NONE,
-                Op.NONE));
+    code.add(line ->
+        new Op.Try(
+            line,
+            List.of(
+                new Op.Handler("P0002", none.address()), new Op.Handler("P0003", many.address())),
+            error,
+            Op.NONE,
+            Op.NONE));
     statement.compile();
     code.add(Op.EndTry::new);
     code.jump(end);

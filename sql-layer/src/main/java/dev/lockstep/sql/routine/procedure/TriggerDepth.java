@@ -20,9 +20,8 @@ final class TriggerDepth {
     String resolved = unit.catalog.dialect().isInUpgrade() ? sql : replace(sql, "lockstep_depth");
     if (!resolved.equals(sql)) {
       Slot depth = unit.code.slot(VariableType.INTEGER);
-      unit.code.add(
-          line ->
-              new Op.CountCalls(line, List.copyOf(unit.program.triggerLevels), depth.register()));
+      unit.code.add(line ->
+          new Op.CountCalls(line, List.copyOf(unit.program.triggerLevels), depth.register()));
       scope.declare("lockstep_depth", depth);
     }
     return resolved;

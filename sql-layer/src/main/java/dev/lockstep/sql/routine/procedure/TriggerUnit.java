@@ -105,14 +105,13 @@ final class TriggerUnit {
     }
     if (trigger.kind().isDeferrable() && !wasDeferred) {
       String form = DeferredFiring.formOf(operation, fields);
-      unit.code.add(
-          line ->
-              new Op.Defer(
-                  line,
-                  DeferredFiring.keyOf(trigger),
-                  form,
-                  trigger.kind().isInitiallyDeferred(),
-                  Slot.registers(row)));
+      unit.code.add(line ->
+          new Op.Defer(
+              line,
+              DeferredFiring.keyOf(trigger),
+              form,
+              trigger.kind().isInitiallyDeferred(),
+              Slot.registers(row)));
     }
     BodyCompiler.compile(function, unit, scope);
     unit.code.place(scope.exit);

@@ -113,16 +113,14 @@ final class Unit {
     Words words = new Words(sql, ClientTokens.of(sql));
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     String numbered =
-        words.replaceEach(
-            i -> {
-              if (!words.is(i, SqlToken.Type.VARIABLE)
-                  || !words.unquoted(i).matches("\\?\\d{1,9}")) {
-                return null;
-              }
-              int register = Integer.parseInt(words.unquoted(i).substring(1)) - 1;
-              numbers.putIfAbsent(register, numbers.size() + 1);
-              return "?" + numbers.get(register);
-            });
+        words.replaceEach(i -> {
+          if (!words.is(i, SqlToken.Type.VARIABLE) || !words.unquoted(i).matches("\\?\\d{1,9}")) {
+            return null;
+          }
+          int register = Integer.parseInt(words.unquoted(i).substring(1)) - 1;
+          numbers.putIfAbsent(register, numbers.size() + 1);
+          return "?" + numbers.get(register);
+        });
     AnalyzedStatement statement = program.translator.translate(numbered);
     if (statement.parameterCount() > numbers.size()) {
       throw Refusal.of(SqlState.UNDEFINED_PARAMETER, "a routine cannot have bind parameters");

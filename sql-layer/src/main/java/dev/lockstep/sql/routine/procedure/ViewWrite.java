@@ -48,11 +48,9 @@ public final class ViewWrite {
 
   static boolean firesTrigger(StatementTree tree, Routines routines) {
     return TableChange.of(tree).stream()
-        .anyMatch(
-            change ->
-                routines.triggersOf(change.table()).stream()
-                    .anyMatch(
-                        each -> each.isInsteadOf() && each.events().contains(change.event())));
+        .anyMatch(change ->
+            routines.triggersOf(change.table()).stream()
+                .anyMatch(each -> each.isInsteadOf() && each.events().contains(change.event())));
   }
 
   /** Makes a program of a client's statement. */
@@ -144,11 +142,10 @@ public final class ViewWrite {
         && !search.from().isEmpty()
         && search.returning().stream()
             .map(QueryTree.Output::expression)
-            .anyMatch(
-                each ->
-                    each.qualifier() == null
-                        ? each.form() == Form.STAR
-                        : !SqlNames.same(each.qualifier(), search.target().alias()));
+            .anyMatch(each ->
+                each.qualifier() == null
+                    ? each.form() == Form.STAR
+                    : !SqlNames.same(each.qualifier(), search.target().alias()));
   }
 
   private List<QueryTree.Output> returning() {

@@ -123,10 +123,9 @@ final class WriteOrder {
     return table != null
         && table.createTable() != null
         && table.model().clauses().stream()
-            .anyMatch(
-                clause ->
-                    clause.rule() instanceof Constraint.ForeignKey key
-                        && SqlNames.same(parent, key.parent().name()));
+            .anyMatch(clause ->
+                clause.rule() instanceof Constraint.ForeignKey key
+                    && SqlNames.same(parent, key.parent().name()));
   }
 
   private boolean hasView(Set<String> sources) throws SQLException {

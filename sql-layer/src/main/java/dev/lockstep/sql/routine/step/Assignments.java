@@ -57,15 +57,14 @@ record Assignments(Evaluator evaluator) {
     }
     return evaluator
         .session()
-        .lookUp(
-            (catalog, translator) -> {
-              RoutineType type = NameResolution.ofVariable(written, catalog.namespace());
-              CatalogTable table = Signature.table(type, catalog);
-              return table != null
-                  ? new Variable.Row(Field.of(table))
-                  : new Variable.Scalar(
-                      declaration.name(), new Value(Signature.scalar(type, catalog), null));
-            });
+        .lookUp((catalog, translator) -> {
+          RoutineType type = NameResolution.ofVariable(written, catalog.namespace());
+          CatalogTable table = Signature.table(type, catalog);
+          return table != null
+              ? new Variable.Row(Field.of(table))
+              : new Variable.Scalar(
+                  declaration.name(), new Value(Signature.scalar(type, catalog), null));
+        });
   }
 
   void assign(PlStatement.Assign assign, Scope scope) throws StatementException {

@@ -39,25 +39,24 @@ record Calls(Evaluator caller) {
   Call choose(String name, List<String> arguments, Routine.Kind kind) throws StatementException {
     return caller
         .session()
-        .lookUp(
-            (catalog, translator) -> {
-              List<Routine> named = catalog.routines().named(name);
-              StoredCall choice =
-                  named.size() == 1
-                      ? StoredCall.inOrder(named.get(0), arguments.size())
-                      : translator.chooseOverload(
-                          SqlNames.quoted(name) + "(" + String.join(", ", arguments) + ")");
-              Routine routine = choice.routine();
-              RoutineCall.requireKind(routine, kind);
-              if (routine.isTriggerFunction()) {
-                throw Refusal.unsupported("trigger functions can only be called as triggers");
-              }
-              return new Call(
-                  routine,
-                  Signature.of(routine, catalog),
-                  RoutineCall.withDefaults(routine, RoutineCall.arranged(choice, arguments)),
-                  RoutineRights.toCall(routine, catalog.routines()));
-            });
+        .lookUp((catalog, translator) -> {
+          List<Routine> named = catalog.routines().named(name);
+          StoredCall choice =
+              named.size() == 1
+                  ? StoredCall.inOrder(named.get(0), arguments.size())
+                  : translator.chooseOverload(
+                      SqlNames.quoted(name) + "(" + String.join(", ", arguments) + ")");
+          Routine routine = choice.routine();
+          RoutineCall.requireKind(routine, kind);
+          if (routine.isTriggerFunction()) {
+            throw Refusal.unsupported("trigger functions can only be called as triggers");
+          }
+          return new Call(
+              routine,
+              Signature.of(routine, catalog),
+              RoutineCall.withDefaults(routine, RoutineCall.arranged(choice, arguments)),
+              RoutineRights.toCall(routine, catalog.routines()));
+        });
   }
 
   /** Returns the call's rows: one, unless the routine returns a set. */
@@ -128,9 +127,8 @@ record Calls(Evaluator caller) {
     return assigns
             || caller
                 .session()
-                .lookUp(
-                    (catalog, translator) ->
-                        Stepwise.isCalledIn(resolved, catalog.namespace().ofStoredNames()))
+                .lookUp((catalog, translator) ->
+                    Stepwise.isCalledIn(resolved, catalog.namespace().ofStoredNames()))
         ? call
         : null;
   }

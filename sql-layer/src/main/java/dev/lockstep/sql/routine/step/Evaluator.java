@@ -33,9 +33,8 @@ record Evaluator(Session session, Routine routine) {
 
   /** Resolves a query or a change of rows. */
   String resolveStatement(String sql, Variables variables) throws StatementException {
-    return session.lookUp(
-        (catalog, translator) ->
-            resolveStatement(NameResolution.ofBody(sql, catalog.namespace()), variables, catalog));
+    return session.lookUp((catalog, translator) ->
+        resolveStatement(NameResolution.ofBody(sql, catalog.namespace()), variables, catalog));
   }
 
   private String resolveStatement(String sql, Variables variables, Catalog catalog)
@@ -50,14 +49,13 @@ record Evaluator(Session session, Routine routine) {
   }
 
   String resolve(String expression, Variables variables) throws StatementException {
-    return session.lookUp(
-        (catalog, translator) -> {
-          String named = NameResolution.ofExpression(expression, catalog.namespace());
-          String sql = RoutineCall.withPositionalArguments(named, catalog.routines());
-          return routine == null
-              ? sql
-              : VariableResolver.inExpression(sql, catalog, variables, routine.variableConflict());
-        });
+    return session.lookUp((catalog, translator) -> {
+      String named = NameResolution.ofExpression(expression, catalog.namespace());
+      String sql = RoutineCall.withPositionalArguments(named, catalog.routines());
+      return routine == null
+          ? sql
+          : VariableResolver.inExpression(sql, catalog, variables, routine.variableConflict());
+    });
   }
 
   /** Runs a resolved statement, after the calls in it that need steps of their own. */
@@ -70,19 +68,17 @@ record Evaluator(Session session, Routine routine) {
     List<Integer> parameters = new ArrayList<>();
     Words words = new Words(resolved, ClientTokens.of(resolved));
     String sql =
-        words.replaceEach(
-            i -> {
-              if (routine != null || !words.is(i, SqlToken.Type.VARIABLE)) {
-                return null;
-              }
-              parameters.add(Integer.parseInt(words.unquoted(i).substring(1)) - 1);
-              return "?";
-            });
+        words.replaceEach(i -> {
+          if (routine != null || !words.is(i, SqlToken.Type.VARIABLE)) {
+            return null;
+          }
+          parameters.add(Integer.parseInt(words.unquoted(i).substring(1)) - 1);
+          return "?";
+        });
     boolean ignoresPath =
-        session.lookUp(
-            (catalog, translator) ->
-                !catalog.namespace().isPublicOnly()
-                    && !NameResolution.ofBody(sql, catalog.namespace()).equals(sql));
+        session.lookUp((catalog, translator) ->
+            !catalog.namespace().isPublicOnly()
+                && !NameResolution.ofBody(sql, catalog.namespace()).equals(sql));
     return session.step(sql, parameters, ignoresPath);
   }
 

@@ -39,9 +39,8 @@ record Hoisting(Evaluator evaluator) {
     Set<String> names =
         evaluator
             .session()
-            .lookUp(
-                (catalog, translator) ->
-                    Stepwise.calledIn(sql, catalog.namespace().ofStoredNames()));
+            .lookUp((catalog, translator) ->
+                Stepwise.calledIn(sql, catalog.namespace().ofStoredNames()));
     if (names.isEmpty() || WritingWith.isMeantBy(StatementShape.of(sql))) {
       return sql;
     }
@@ -88,12 +87,11 @@ record Hoisting(Evaluator evaluator) {
         || Stream.concat(
                 query.orderBy().stream().map(key -> key.operand(0)), select.groupBy().stream())
             .map(Expression::bare)
-            .anyMatch(
-                key ->
-                    key.form() == Form.NUMBER
-                        || (key.form() == Form.COLUMN
-                            && key.qualifier() == null
-                            && SqlNames.same(key.name(), label)));
+            .anyMatch(key ->
+                key.form() == Form.NUMBER
+                    || (key.form() == Form.COLUMN
+                        && key.qualifier() == null
+                        && SqlNames.same(key.name(), label)));
   }
 
   private static boolean isCall(Expression node, Set<String> names) {

@@ -42,11 +42,10 @@ final class Scope implements Variables {
       return fieldsOf(owner, record).stream()
           .filter(field -> SqlNames.same(field.name, name))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  Refusal.of(
-                      SqlState.UNDEFINED_COLUMN,
-                      "record \"" + owner + "\" has no field \"" + name + "\""));
+          .orElseThrow(() ->
+              Refusal.of(
+                  SqlState.UNDEFINED_COLUMN,
+                  "record \"" + owner + "\" has no field \"" + name + "\""));
     }
     return path.size() == 2 ? find(path.get(0), name) : null;
   }

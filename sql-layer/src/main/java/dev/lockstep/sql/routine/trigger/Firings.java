@@ -78,15 +78,14 @@ public record Firings(Catalog catalog, Constants constants) {
     Map<TableChange, Integer> changes = mayFire(write) ? reach(ownChanges(write)) : Map.of();
     return changes.keySet().stream()
         .filter(this::isReported)
-        .map(
-            each ->
-                new Firing(
-                    each.table(),
-                    each.event().name(),
-                    changes.get(each),
-                    Moment.AFTER_ROW,
-                    List.of(),
-                    Op.CascadeUse.NONE))
+        .map(each ->
+            new Firing(
+                each.table(),
+                each.event().name(),
+                changes.get(each),
+                Moment.AFTER_ROW,
+                List.of(),
+                Op.CascadeUse.NONE))
         .toList();
   }
 

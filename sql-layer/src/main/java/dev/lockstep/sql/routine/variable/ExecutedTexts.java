@@ -224,9 +224,8 @@ public final class ExecutedTexts {
   private static void forget(PlStatement statement, Map<String, String> values) {
     for (PlStatement each : statement.flattened()) {
       targetsOf(each)
-          .forEach(
-              target ->
-                  target.path().forEach(name -> values.replace(SqlNames.lower(name), UNKNOWN)));
+          .forEach(target ->
+              target.path().forEach(name -> values.replace(SqlNames.lower(name), UNKNOWN)));
       if (each instanceof PlStatement.Sql call && call.keyword().equals("CALL")) {
         values.replaceAll((name, value) -> name.startsWith("tg_") ? value : UNKNOWN);
       }

@@ -129,11 +129,10 @@ public final class RoutineCall {
       return sql;
     }
     Words words = new Words(sql, ClientTokens.of(sql));
-    return words.replaceEach(
-        i ->
-            words.isOneOf(i, reserved) && words.isSymbol(i + 1, '(')
-                ? Words.name(words.unquoted(i))
-                : null);
+    return words.replaceEach(i ->
+        words.isOneOf(i, reserved) && words.isSymbol(i + 1, '(')
+            ? Words.name(words.unquoted(i))
+            : null);
   }
 
   /** Writes the bind parameters that have a prefix as {@code ?n}, and returns how many all are. */

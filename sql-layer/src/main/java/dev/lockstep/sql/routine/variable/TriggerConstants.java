@@ -37,9 +37,8 @@ public final class TriggerConstants {
             name,
             "tg_table_schema",
             table.schema())
-        .forEach(
-            (variable, text) ->
-                constants.put(variable, VariableType.TEXT.typed(Words.string(text))));
+        .forEach((variable, text) ->
+            constants.put(variable, VariableType.TEXT.typed(Words.string(text))));
     List<String> arguments = trigger.arguments().stream().map(Words::string).toList();
     constants.put("tg_nargs", VariableType.INTEGER.typed(String.valueOf(arguments.size())));
     String array = arguments.isEmpty() ? "NULL" : "ARRAY[" + String.join(", ", arguments) + "]";

@@ -67,10 +67,8 @@ final class Formula {
     }
     List<String> letters =
         steps.stream()
-            .filter(
-                step ->
-                    (step.length() == 1 && Character.isLetter(step.charAt(0)))
-                        || step.startsWith("d:"))
+            .filter(step ->
+                (step.length() == 1 && Character.isLetter(step.charAt(0))) || step.startsWith("d:"))
             .toList();
     for (int i = 1; i < arguments.length; i++) {
       if (letters.get(i - 1).equals("q") && arguments[i] instanceof Double real) {

@@ -72,9 +72,8 @@ public final class ZoneHistory {
   /** Returns a text's zone in the form of a session's. */
   public static SessionZone asSessionZone(String text) throws InvalidValueException {
     ZoneHistory zone = of(text);
-    return new SessionZone(
-        second ->
-            (int) zone.offsetAt(LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC), false));
+    return new SessionZone(second ->
+        (int) zone.offsetAt(LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC), false));
   }
 
   LocalDateTime toLocal(LocalDateTime utc) {

@@ -63,15 +63,14 @@ public final class Stepping {
    */
   public static Object value(PreparedStatement statement, int column) throws SQLException {
     return ((CoreStatement) statement)
-        .pointer.safeRun(
-            (database, pointer) ->
-                switch (database.column_type(pointer, column)) {
-                  case Codes.SQLITE_INTEGER -> database.column_long(pointer, column);
-                  case Codes.SQLITE_FLOAT -> database.column_double(pointer, column);
-                  case Codes.SQLITE_TEXT -> database.column_text(pointer, column);
-                  case Codes.SQLITE_BLOB -> database.column_blob(pointer, column);
-                  default -> null;
-                });
+        .pointer.safeRun((database, pointer) ->
+            switch (database.column_type(pointer, column)) {
+              case Codes.SQLITE_INTEGER -> database.column_long(pointer, column);
+              case Codes.SQLITE_FLOAT -> database.column_double(pointer, column);
+              case Codes.SQLITE_TEXT -> database.column_text(pointer, column);
+              case Codes.SQLITE_BLOB -> database.column_blob(pointer, column);
+              default -> null;
+            });
   }
 
   /** Runs a query without parameters and returns the first value of the first row. */

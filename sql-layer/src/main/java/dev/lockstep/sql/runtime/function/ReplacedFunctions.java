@@ -126,12 +126,9 @@ public final class ReplacedFunctions implements AutoCloseable {
       create(
           connection,
           "total_changes",
-          new Call(
-              call ->
-                  call.answer(
-                      context.totalChanges()
-                          + database.total_changes()
-                          - context.capturedChanges())));
+          new Call(call ->
+              call.answer(
+                  context.totalChanges() + database.total_changes() - context.capturedChanges())));
       return;
     }
     create(

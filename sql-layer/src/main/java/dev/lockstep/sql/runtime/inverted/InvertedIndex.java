@@ -84,12 +84,10 @@ public record InvertedIndex(String name, String table, List<Key> keys) {
   /** Whether a key may read the column. */
   public boolean reads(String column) {
     return keys.stream()
-        .anyMatch(
-            key ->
-                SqlTokens.of(key.sql()).stream()
-                    .anyMatch(
-                        token ->
-                            token.isName() && SqlNames.same(column, token.unquoted(key.sql()))));
+        .anyMatch(key ->
+            SqlTokens.of(key.sql()).stream()
+                .anyMatch(
+                    token -> token.isName() && SqlNames.same(column, token.unquoted(key.sql()))));
   }
 
   /** Returns the SQL for the terms of a row of the table, as a JSON array. */

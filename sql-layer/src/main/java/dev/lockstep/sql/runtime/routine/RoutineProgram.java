@@ -82,19 +82,15 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
 
   /** Returns a copy with other SQL in all instructions but probes. */
   public RoutineProgram mapSql(UnaryOperator<Op.Sql> mapper) {
-    return map(
-        any -> {
-          if (any instanceof Op.Run op) {
-            return new Op.Run(
-                op.line(), mapper.apply(op.sql()), op.expect(), op.into(), op.count());
-          }
-          if (any instanceof Op.Open op) {
-            return new Op.Open(op.line(), mapper.apply(op.sql()), op.cursor(), op.count());
-          }
-          return any instanceof Op.Answer op
-              ? new Op.Answer(op.line(), mapper.apply(op.sql()))
-              : any;
-        });
+    return map(any -> {
+      if (any instanceof Op.Run op) {
+        return new Op.Run(op.line(), mapper.apply(op.sql()), op.expect(), op.into(), op.count());
+      }
+      if (any instanceof Op.Open op) {
+        return new Op.Open(op.line(), mapper.apply(op.sql()), op.cursor(), op.count());
+      }
+      return any instanceof Op.Answer op ? new Op.Answer(op.line(), mapper.apply(op.sql())) : any;
+    });
   }
 
   /** Returns a copy without {@link Op.Charge}, whose queries follow the plans and so statistics. */
@@ -153,11 +149,10 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
   /** Returns a copy whose {@link Op.Answer} is another text, which takes all bound values. */
   public RoutineProgram withAnswer(String sql, int boundValues) {
     List<Integer> arguments = IntStream.range(0, boundValues).mapToObj(Op::boundValue).toList();
-    return map(
-        any ->
-            any instanceof Op.Answer op
-                ? new Op.Answer(op.line(), op.sql().with(sql, arguments))
-                : any);
+    return map(any ->
+        any instanceof Op.Answer op
+            ? new Op.Answer(op.line(), op.sql().with(sql, arguments))
+            : any);
   }
 
   /** Returns a copy in which each instruction is replaced by another. */

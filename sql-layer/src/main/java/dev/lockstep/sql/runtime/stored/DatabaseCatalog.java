@@ -78,11 +78,10 @@ public final class DatabaseCatalog {
   /** Finds the database, or the tombstone, that has or had this history. */
   public Optional<DatabaseEntry> withHistory(String history) {
     return withId(history)
-        .or(
-            () ->
-                byId.values().stream()
-                    .filter(entry -> entry.recoveries().contains(history))
-                    .findFirst());
+        .or(() ->
+            byId.values().stream()
+                .filter(entry -> entry.recoveries().contains(history))
+                .findFirst());
   }
 
   public Optional<DatabaseEntry> lastTombstone(String name) {

@@ -119,15 +119,14 @@ final class BlockParser {
     tokens.expect("CURSOR");
     List<Variable> parameters =
         tokens.at("(")
-            ? tokens.arguments(
-                () ->
-                    new Variable(
-                        line,
-                        tokens.name(),
-                        new SignatureParser(tokens).typeOfVariable(),
-                        false,
-                        false,
-                        null))
+            ? tokens.arguments(() ->
+                new Variable(
+                    line,
+                    tokens.name(),
+                    new SignatureParser(tokens).typeOfVariable(),
+                    false,
+                    false,
+                    null))
             : List.of();
     tokens.require(tokens.acceptAny("FOR", "IS"));
     return new PlStatement.Cursor(line, name, parameters, tokens.until());

@@ -94,9 +94,8 @@ public record FunctionTrigger(
             name,
             kind.when(),
             operations.stream()
-                .map(
-                    each ->
-                        each.equals("UPDATE") && !columns.isEmpty() ? "UPDATE OF " + columns : each)
+                .map(each ->
+                    each.equals("UPDATE") && !columns.isEmpty() ? "UPDATE OF " + columns : each)
                 .collect(Collectors.joining(" OR ")),
             table,
             kind.clauses());

@@ -105,12 +105,11 @@ public final class ClientTokens {
   private static String withDashes(String gap) {
     return COMMENT
         .matcher(gap)
-        .replaceAll(
-            comment ->
-                Matcher.quoteReplacement(
-                    comment.group().startsWith("//")
-                        ? "--" + comment.group().substring(2)
-                        : comment.group()));
+        .replaceAll(comment ->
+            Matcher.quoteReplacement(
+                comment.group().startsWith("//")
+                    ? "--" + comment.group().substring(2)
+                    : comment.group()));
   }
 
   /** Puts a blank before each subscript that begins with a word, so that it reads as a name. */

@@ -250,9 +250,8 @@ final class AggregateFunctions {
   private static Overload offsetRow() {
     return takes(ANY, ANY.describedAs(SqlType.BIGINT), ANY)
         .optional(2)
-        .returns(
-            call ->
-                call.size() == 1 ? call.type(0) : CommonTypes.of(withoutOffset(call.arguments())))
+        .returns(call ->
+            call.size() == 1 ? call.type(0) : CommonTypes.of(withoutOffset(call.arguments())))
         .loweredBy(call -> call.size() == 1 ? firstArgument(call) : withCheckedOffset(call));
   }
 

@@ -65,10 +65,9 @@ final class ArrayOperators {
               .variadic()
               .named("[]", "[:]")
               .when(ArrayOperators::followsSubscript)
-              .returns(
-                  call -> {
-                    throw TypeErrors.invalid(ArrayText.severalDimensions());
-                  }),
+              .returns(call -> {
+                throw TypeErrors.invalid(ArrayText.severalDimensions());
+              }),
           ArraySignature.of(ARRAY, INDEX, ELEMENT)
               .givesArray(call -> call.plain("set", call.array(0), call.index(1), call.item(2)))
               .named("[]=")

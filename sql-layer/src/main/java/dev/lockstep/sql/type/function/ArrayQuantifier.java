@@ -30,14 +30,13 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
     return Overload.takes(ArraySignature.ELEMENT, ArraySignature.ARRAY)
         .named("ANY", "ALL")
         .returns(ArrayQuantifier::type)
-        .loweredBy(
-            call ->
-                new ArrayQuantifier(
-                        call,
-                        SIGNATURE.arguments(call),
-                        Operators.symbolOf(call.node().syntax()),
-                        call.name().equals("ALL"))
-                    .lower());
+        .loweredBy(call ->
+            new ArrayQuantifier(
+                    call,
+                    SIGNATURE.arguments(call),
+                    Operators.symbolOf(call.node().syntax()),
+                    call.name().equals("ALL"))
+                .lower());
   }
 
   private static SqlType type(Application call) throws StatementException {
@@ -96,11 +95,10 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
     if (literal != null) {
       try {
         return memberType().elements(literal).stream()
-            .flatMap(
-                each ->
-                    hasBothForms && each instanceof Double real
-                        ? Stream.of(FloatForms.low(real), FloatForms.high(real))
-                        : Stream.of(each))
+            .flatMap(each ->
+                hasBothForms && each instanceof Double real
+                    ? Stream.of(FloatForms.low(real), FloatForms.high(real))
+                    : Stream.of(each))
             .map(Coercion::literal)
             .collect(Collectors.joining(", "));
       } catch (InvalidValueException e) {
@@ -158,11 +156,8 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
     return !call.site().isTable()
         && !call.node()
             .operand(index)
-            .contains(
-                part ->
-                    part.isAggregate()
-                        || part.meaning().isVolatile()
-                        || part.form() == Form.WINDOW);
+            .contains(part ->
+                part.isAggregate() || part.meaning().isVolatile() || part.form() == Form.WINDOW);
   }
 
   private StatementException unsupported(String place) {

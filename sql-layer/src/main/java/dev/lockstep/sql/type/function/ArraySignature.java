@@ -55,11 +55,10 @@ record ArraySignature(Use use, List<ParameterType> parameters) {
 
   Overload gives(SqlType result, Writer writer) {
     return overload(writer)
-        .returns(
-            call -> {
-              commonType(call);
-              return result;
-            });
+        .returns(call -> {
+          commonType(call);
+          return result;
+        });
   }
 
   private Overload overload(Writer writer) {

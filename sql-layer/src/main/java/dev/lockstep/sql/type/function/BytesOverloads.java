@@ -84,11 +84,10 @@ final class BytesOverloads {
         .variadic()
         .named(names)
         .when(BytesOverloads::hasBytes)
-        .returns(
-            call -> {
-              String what = call.syntax().form() == Form.CALL ? call.name() + "()" : "LIKE";
-              throw Refusal.unsupported(
-                  what + " is not supported for BYTEA; use it on encode(bytes, 'hex')");
-            });
+        .returns(call -> {
+          String what = call.syntax().form() == Form.CALL ? call.name() + "()" : "LIKE";
+          throw Refusal.unsupported(
+              what + " is not supported for BYTEA; use it on encode(bytes, 'hex')");
+        });
   }
 }

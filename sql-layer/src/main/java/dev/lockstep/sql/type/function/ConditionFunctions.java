@@ -125,11 +125,10 @@ final class ConditionFunctions {
   private static Overload countWhere(String test) {
     return takes(ANY)
         .variadic()
-        .definedBy(
-            call ->
-                IntStream.rangeClosed(1, call.size())
-                    .mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END")
-                    .collect(Collectors.joining(" + ", "(", ")")));
+        .definedBy(call ->
+            IntStream.rangeClosed(1, call.size())
+                .mapToObj(i -> "CASE WHEN ?" + i + " " + test + " THEN 1 ELSE 0 END")
+                .collect(Collectors.joining(" + ", "(", ")")));
   }
 
   /** The companion for NULLS NOT DISTINCT puts one blob in the place of NULLs of any type. */

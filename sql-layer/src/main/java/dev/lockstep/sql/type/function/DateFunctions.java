@@ -282,13 +282,12 @@ final class DateFunctions {
   private static Overload clock(String type) {
     return takes(INTEGER.unchecked())
         .optional(1)
-        .definedBy(
-            call ->
-                call.size() == 1
-                        && call.operand(0).form() == Form.NUMBER
-                        && !call.operand(0).name().startsWith("-")
-                    ? "CAST(CURRENT_TIMESTAMP AS " + type + "(" + call.operand(0).name() + "))"
-                    : call.template());
+        .definedBy(call ->
+            call.size() == 1
+                    && call.operand(0).form() == Form.NUMBER
+                    && !call.operand(0).name().startsWith("-")
+                ? "CAST(CURRENT_TIMESTAMP AS " + type + "(" + call.operand(0).name() + "))"
+                : call.template());
   }
 
   /** Begins the overload of one of SQLite's functions, which take any number of modifiers. */

@@ -45,13 +45,12 @@ public final class DomainCasts {
     boolean isRepeatable =
         !call.operand(0)
             .written()
-            .contains(
-                part ->
-                    part.form() == Form.PARAMETER
-                        || part.form() == Form.NEXT_VALUE
-                        || part.query() != null
-                        || FunctionTable.isVolatileCall(part)
-                        || isCastToDomain(part, call.site()));
+            .contains(part ->
+                part.form() == Form.PARAMETER
+                    || part.form() == Form.NEXT_VALUE
+                    || part.query() != null
+                    || FunctionTable.isVolatileCall(part)
+                    || isCastToDomain(part, call.site()));
     Bound operand = call.operand(0);
     if (isRepeatable || operand.contains(DomainCasts::dependsOnItsQuery)) {
       return checked(value, domain);

@@ -78,12 +78,11 @@ public final class HeldOperands {
   /** Whether a subquery or an aggregate would read a held operand at another time. */
   public static boolean readsLater(Bound body) {
     List<Bound> later = new ArrayList<>();
-    body.forEach(
-        part -> {
-          if (part.isSubquery() || part.meaning().isAggregate()) {
-            part.forEach(later::add);
-          }
-        });
+    body.forEach(part -> {
+      if (part.isSubquery() || part.meaning().isAggregate()) {
+        part.forEach(later::add);
+      }
+    });
     return later.stream().anyMatch(part -> part.isCallOf(HeldValues.HELD));
   }
 

@@ -38,10 +38,8 @@ final class IntervalOperators {
           // interval.
           Overload.takes(VALUE, SPAN.or(value -> value.is(Form.PARAMETER)))
               .named("+", "-")
-              .when(
-                  call ->
-                      call.name().equals("-")
-                          || (call.size() > 0 && call.argument(0).column() != null))
+              .when(call ->
+                  call.name().equals("-") || (call.size() > 0 && call.argument(0).column() != null))
               .returns(INTERVAL)
               .loweredBy(IntervalOperators::add),
           Overload.of("+", VALUE).returns(INTERVAL).loweredBy(IntervalOperators::keep),
@@ -72,12 +70,11 @@ final class IntervalOperators {
               .loweredBy(IntervalOperators::nullIf),
           Overload.of("count", VALUE)
               .returns(SqlType.COUNT)
-              .loweredBy(
-                  call ->
-                      call.keep(
-                          List.of(
-                              Objects.requireNonNullElse(
-                                  IntervalValues.released(call.argument(0)), call.argument(0))))),
+              .loweredBy(call ->
+                  call.keep(
+                      List.of(
+                          Objects.requireNonNullElse(
+                              IntervalValues.released(call.argument(0)), call.argument(0))))),
           Overload.of("sum", VALUE).returns(INTERVAL).loweredBy(IntervalOperators::aggregate),
           Overload.of("avg", VALUE).returns(INTERVAL).loweredBy(IntervalOperators::aggregate),
           Overload.takes(DURATION)

@@ -160,14 +160,13 @@ final class JsonFunctions {
         .named(name)
         .optional(1)
         .when(JsonFunctions::hasPostgresPath)
-        .loweredBy(
-            call -> {
-              List<String> values = signature.arguments(call);
-              if (values.size() == 3) {
-                values.add(flag);
-              }
-              return call.callOf(signature.javaName(call), values);
-            });
+        .loweredBy(call -> {
+          List<String> values = signature.arguments(call);
+          if (values.size() == 3) {
+            values.add(flag);
+          }
+          return call.callOf(signature.javaName(call), values);
+        });
   }
 
   /** The paths of SQLite's functions begin with a dollar sign. */

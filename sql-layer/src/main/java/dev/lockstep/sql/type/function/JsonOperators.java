@@ -55,11 +55,10 @@ final class JsonOperators {
               .returns(JsonOperators::checkedDocument)
               .loweredBy(call -> call.marked(at(call))),
           Overload.of("#>>", DOCUMENT, PATH)
-              .returns(
-                  call -> {
-                    checkedDocument(call);
-                    return SqlType.TEXT;
-                  })
+              .returns(call -> {
+                checkedDocument(call);
+                return SqlType.TEXT;
+              })
               .loweredBy(JsonOperators::textAt),
           JsonSignature.of("jsonb_extract_path", DOCUMENT, PATH)
               .givesDocument()
@@ -90,10 +89,9 @@ final class JsonOperators {
           Overload.takes(ParameterType.EVERYTHING, ParameterType.EVERYTHING)
               .when(JsonOperators::followsComputedIndex)
               .named("+", "-", "*", "/", "%")
-              .returns(
-                  call -> {
-                    throw TypeErrors.otherPrecedence(call.operand(0).name(), call.name());
-                  }),
+              .returns(call -> {
+                throw TypeErrors.otherPrecedence(call.operand(0).name(), call.name());
+              }),
           JsonSignature.of("jsonb_concat", DOCUMENT, DOCUMENT)
               .givesDocument()
               .named("||")

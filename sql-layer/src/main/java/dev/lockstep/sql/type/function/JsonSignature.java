@@ -59,11 +59,10 @@ record JsonSignature(UnaryOperator<String> function, List<ParameterType> paramet
 
   Overload gives(SqlType result) {
     return overload()
-        .returns(
-            call -> {
-              check(call);
-              return result;
-            });
+        .returns(call -> {
+          check(call);
+          return result;
+        });
   }
 
   private Overload overload() {

@@ -175,12 +175,11 @@ final class NumberFunctions {
         .with(
             takes(NUMBER, NUMBER)
                 .optional(1)
-                .returns(
-                    call ->
-                        call.has(value -> value.is(Kind.DECIMAL))
-                                && !call.has(value -> value.is(Kind.REAL))
-                            ? SqlType.NUMERIC
-                            : SqlType.REAL)
+                .returns(call ->
+                    call.has(value -> value.is(Kind.DECIMAL))
+                            && !call.has(value -> value.is(Kind.REAL))
+                        ? SqlType.NUMERIC
+                        : SqlType.REAL)
                 .loweredBy(NumberFunctions::approximate));
   }
 

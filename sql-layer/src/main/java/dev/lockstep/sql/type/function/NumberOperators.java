@@ -37,11 +37,10 @@ final class NumberOperators {
           Overload.of("^", ANY, ANY).definedAs("power(?1, ?2)"),
           Overload.of("+", ANY)
               .returns(call -> call.type(0))
-              .loweredBy(
-                  call ->
-                      call.argument(0).isLong()
-                          ? call.argument(0)
-                          : call.keep().withType(call.argument(0).type())),
+              .loweredBy(call ->
+                  call.argument(0).isLong()
+                      ? call.argument(0)
+                      : call.keep().withType(call.argument(0).type())),
           Overload.of("-", NUMBER).returns(Arithmetic::typeOfSign).loweredBy(Arithmetic::negate),
           Overload.of("~", NUMBER)
               .returns(NumberOperators::typeOfBits)

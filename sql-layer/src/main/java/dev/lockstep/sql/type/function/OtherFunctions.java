@@ -57,11 +57,10 @@ final class OtherFunctions {
               .with(Volatility.STABLE)
               .with(
                   takes()
-                      .definedBy(
-                          call ->
-                              "CAST("
-                                  + schemasOf(call.site().catalog()).findFirst().orElse("NULL")
-                                  + " AS TEXT)")),
+                      .definedBy(call ->
+                          "CAST("
+                              + schemasOf(call.site().catalog()).findFirst().orElse("NULL")
+                              + " AS TEXT)")),
           scalar(
                   "current_schemas(with_implicit)",
                   "The existing schemas of the search path",

@@ -67,10 +67,9 @@ public final class Overload implements Meaning {
     return takes(ParameterType.EVERYTHING)
         .variadic()
         .when(test)
-        .returns(
-            call -> {
-              throw Refusal.unsupported(message);
-            });
+        .returns(call -> {
+          throw Refusal.unsupported(message);
+        });
   }
 
   /** Gives the overload these names, instead of all names of its entry. */

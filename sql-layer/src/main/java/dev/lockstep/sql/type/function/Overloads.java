@@ -79,9 +79,7 @@ public final class Overloads {
 
   private static boolean isTaken(Application call, int index, List<Overload> candidates) {
     return candidates.stream()
-        .anyMatch(
-            each ->
-                each.signature().parameter(index).fit().apply(call.argument(index))
-                    != Casts.Fit.NONE);
+        .anyMatch(each ->
+            each.signature().parameter(index).fit().apply(call.argument(index)) != Casts.Fit.NONE);
   }
 }

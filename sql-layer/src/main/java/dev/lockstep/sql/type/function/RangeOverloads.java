@@ -132,24 +132,22 @@ final class RangeOverloads {
         .named(name)
         .when(call -> has(call, type))
         .returns(SqlType.of(type.element().widened()))
-        .loweredBy(
-            call ->
-                LongDecimals.ofComputed(
-                    call.result(""), "lockstep_range_%s(%s)".formatted(name, call.sql(0))));
+        .loweredBy(call ->
+            LongDecimals.ofComputed(
+                call.result(""), "lockstep_range_%s(%s)".formatted(name, call.sql(0))));
   }
 
   private static Overload binary(RangeType type, String name, SqlType result, boolean isReversed) {
     return takes(rangeOf(type), rangeOf(type))
         .when(call -> has(call, type))
         .returns(result)
-        .loweredBy(
-            call -> {
-              List<String> ranges = ranges(call, type);
-              if (isReversed) {
-                Collections.reverse(ranges);
-              }
-              return call.callOf("lockstep_range_" + name, ranges);
-            });
+        .loweredBy(call -> {
+          List<String> ranges = ranges(call, type);
+          if (isReversed) {
+            Collections.reverse(ranges);
+          }
+          return call.callOf("lockstep_range_" + name, ranges);
+        });
   }
 
   private static Overload extreme(RangeType type, String name) {
@@ -198,10 +196,8 @@ final class RangeOverloads {
             : takes(elementOf(type), rangeOf(type)))
         .when(call -> call.size() == 2 && call.type(place).custom() == type)
         .returns(SqlType.BOOLEAN)
-        .loweredBy(
-            call ->
-                call.callOf(
-                    "lockstep_range_holds", call.sql(place), element(call, 1 - place, type)));
+        .loweredBy(call ->
+            call.callOf("lockstep_range_holds", call.sql(place), element(call, 1 - place, type)));
   }
 
   private static SqlFunction constructor(RangeType type, String elements, String arguments) {
@@ -214,14 +210,13 @@ final class RangeOverloads {
             takes(elementOf(type), elementOf(type), ParameterType.TEXT)
                 .optional(1)
                 .returns(SqlType.of(type))
-                .loweredBy(
-                    call ->
-                        call.callOf(
-                            "lockstep_range",
-                            Words.string(type.name()),
-                            element(call, 0, type),
-                            element(call, 1, type),
-                            call.size() == 2 ? "'[)'" : call.sql(2))));
+                .loweredBy(call ->
+                    call.callOf(
+                        "lockstep_range",
+                        Words.string(type.name()),
+                        element(call, 0, type),
+                        element(call, 1, type),
+                        call.size() == 2 ? "'[)'" : call.sql(2))));
   }
 
   /** Returns the SQL of an operand as a value of a range's bounds. */

@@ -116,13 +116,12 @@ final class RegexFunctions {
 
   /** Like {@link Overload#inJava}, but the function sees the blanks of JSONB's normal form. */
   private static Overload searching(Overload overload) {
-    return overload.loweredBy(
-        call -> {
-          List<String> values = new ArrayList<>();
-          for (Operand value : JsonValues.spaced(call.context(), call.arguments())) {
-            values.add(call.converted(value, overload.signature().parameter(values.size()).type()));
-          }
-          return call.callOf(call.javaName(), values);
-        });
+    return overload.loweredBy(call -> {
+      List<String> values = new ArrayList<>();
+      for (Operand value : JsonValues.spaced(call.context(), call.arguments())) {
+        values.add(call.converted(value, overload.signature().parameter(values.size()).type()));
+      }
+      return call.callOf(call.javaName(), values);
+    });
   }
 }

@@ -41,10 +41,9 @@ final class SequenceFunctions {
           Overload.of("CAST", ParameterType.ANY)
               .when(call -> SqlNames.same("regclass", call.syntax().name()))
               .returns(SqlType.TEXT)
-              .loweredBy(
-                  call -> {
-                    throw Refusal.unsupported("cannot cast to the type " + call.node().name());
-                  }));
+              .loweredBy(call -> {
+                throw Refusal.unsupported("cannot cast to the type " + call.node().name());
+              }));
 
   private SequenceFunctions() {}
 

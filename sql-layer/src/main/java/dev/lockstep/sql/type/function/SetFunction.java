@@ -45,11 +45,10 @@ public record SetFunction(String name, List<String> columns, String query) {
       Words value = Words.of(columns[i].value());
       query
           .append(
-              value.replaceEach(
-                  at ->
-                      value.isOneOf(at, "KEY", "VALUE", "TYPE")
-                          ? "lockstep_each." + value.unquoted(at)
-                          : null))
+              value.replaceEach(at ->
+                  value.isOneOf(at, "KEY", "VALUE", "TYPE")
+                      ? "lockstep_each." + value.unquoted(at)
+                      : null))
           .append(" AS c" + (i + 1) + ", ");
     }
     // The subquery keeps the columns of json_each, such as id, from hiding those in the arguments.
@@ -70,12 +69,11 @@ public record SetFunction(String name, List<String> columns, String query) {
     }
     return ARGUMENT
         .matcher(query)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1).equals("*")
-                        ? String.join(", ", arguments)
-                        : "(" + arguments.get(Integer.parseInt(found.group(1)) - 1) + ")"));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1).equals("*")
+                    ? String.join(", ", arguments)
+                    : "(" + arguments.get(Integer.parseInt(found.group(1)) - 1) + ")"));
   }
 
   /** Puts the rows of queries with one column side by side. NULL fills up the shorter ones. */

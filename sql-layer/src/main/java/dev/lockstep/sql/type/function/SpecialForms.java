@@ -23,16 +23,13 @@ final class SpecialForms {
       List.of(
           Overload.of("CAST", ANY)
               .when(call -> !namesCustomType(call) && isChecked(call))
-              .returns(
-                  call ->
-                      Casts.cast(call.argument(0), call.syntax().name(), WideCasts.targetOf(call)))
-              .loweredBy(
-                  call ->
-                      JsonPath.cast(
-                          call,
-                          call.conversions()
-                              .cast(
-                                  call.argument(0), call.node().name(), WideCasts.targetOf(call)))),
+              .returns(call ->
+                  Casts.cast(call.argument(0), call.syntax().name(), WideCasts.targetOf(call)))
+              .loweredBy(call ->
+                  JsonPath.cast(
+                      call,
+                      call.conversions()
+                          .cast(call.argument(0), call.node().name(), WideCasts.targetOf(call)))),
           Overload.of("CAST", ANY)
               .when(SpecialForms::namesCustomType)
               .returns(SpecialForms::customType)

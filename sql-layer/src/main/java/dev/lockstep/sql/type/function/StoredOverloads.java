@@ -133,11 +133,10 @@ public final class StoredOverloads {
       } else if (!categories.isEmpty()) {
         ArgumentType preferred = isText ? ArgumentType.TEXT : categories.get(0);
         int index = i;
-        left.removeIf(
-            each -> {
-              ArgumentType type = each.types().get(index);
-              return !preferred.equals(types.contains(preferred) ? type : type.preferred());
-            });
+        left.removeIf(each -> {
+          ArgumentType type = each.types().get(index);
+          return !preferred.equals(types.contains(preferred) ? type : type.preferred());
+        });
       }
     }
     return left.isEmpty() ? candidates : left;

@@ -88,12 +88,11 @@ final class Sums {
   private static boolean hasWideTerms(Call call) {
     return call.node()
         .operand(0)
-        .contains(
-            part ->
-                part.type().isWide()
-                    && !part.is(Form.ARITHMETIC)
-                    && !part.is(Form.SEARCHED_CASE)
-                    && !part.is(Form.SIMPLE_CASE));
+        .contains(part ->
+            part.type().isWide()
+                && !part.is(Form.ARITHMETIC)
+                && !part.is(Form.SEARCHED_CASE)
+                && !part.is(Form.SIMPLE_CASE));
   }
 
   private static boolean needsLimbs(Call call) throws StatementException {

@@ -69,11 +69,10 @@ final class TextCalls {
   /** Returns the overload of {@code lower} or {@code upper}. */
   static Overload letterCase() {
     return takes(STRING)
-        .returns(
-            call ->
-                call.type(0).is(Kind.TEXT)
-                    ? call.type(0).withCollation("BINARY").plain()
-                    : SqlType.TEXT)
+        .returns(call ->
+            call.type(0).is(Kind.TEXT)
+                ? call.type(0).withCollation("BINARY").plain()
+                : SqlType.TEXT)
         .loweredBy(TextCalls::changeCase);
   }
 

@@ -39,9 +39,8 @@ final class TextFunctions {
           scalar("ascii(s)", "The first code point, or 0", "ascii(name)")
               .template("coalesce(unicode(?1), length(?1))")
               // Appending the noncharacter U+10FFFF makes an empty text give 0.
-              .ifVolatile(
-                  arguments ->
-                      "CAST(unicode(CAST(?1 AS text) || \"char\"(1114111)) % 1114111 AS INTEGER)")
+              .ifVolatile(arguments ->
+                  "CAST(unicode(CAST(?1 AS text) || \"char\"(1114111)) % 1114111 AS INTEGER)")
               .with(takes(STRING).definedBy(Application::template)),
           scalar("bit_length(s)", "The number of bits in UTF-8", "bit_length(name)")
               .with(takes(STRING).definedAs("(octet_length(?1) * 8)")),
@@ -185,10 +184,9 @@ final class TextFunctions {
           scalar("repeat(s, n)", "The text n times", "repeat(name, qty)")
               .template(
                   "CASE WHEN ?2 IS NOT NULL THEN replace(hex(zeroblob(max(?2, 0))), '00', ?1) END")
-              .ifVolatile(
-                  arguments ->
-                      "replace(substr(printf('.%' || max(CAST(?2 AS BIGINT), 0) || 's', ''), 2), '"
-                          + " ', ?1)")
+              .ifVolatile(arguments ->
+                  "replace(substr(printf('.%' || max(CAST(?2 AS BIGINT), 0) || 's', ''), 2), '"
+                      + " ', ?1)")
               .with(takes(STRING, WHOLE).definedBy(Application::template)),
           scalar(
                   "replace(s, old, new)",
@@ -220,9 +218,8 @@ final class TextFunctions {
                   "rpad(name, qty)",
                   "rpad('a', qty + 1, name)")
               .template(rightPad(BLANK), rightPad("?3"))
-              .ifVolatile(
-                  arguments ->
-                      "substr(CAST(?1 AS text) || " + wholeFilling(arguments) + ", 1, max(0, ?2))")
+              .ifVolatile(arguments ->
+                  "substr(CAST(?1 AS text) || " + wholeFilling(arguments) + ", 1, max(0, ?2))")
               .with(takes(STRING, WHOLE, STRING).optional(1).definedBy(Application::template)),
           scalar(
                   "rtrim(s[, characters])",

@@ -51,19 +51,17 @@ final class TextOperators {
           Overload.of("<->", TEXT, TEXT).definedAs("CAST(1 - similarity(?1, ?2) AS REAL)"),
           takes(ANY, ANY)
               .named("<%", "%>", "<<%", "%>>")
-              .returns(
-                  call -> {
-                    throw Refusal.unsupported(
-                        "word similarity with "
-                            + call.name()
-                            + " is not supported; use %, similarity() or ILIKE");
-                  }),
+              .returns(call -> {
+                throw Refusal.unsupported(
+                    "word similarity with "
+                        + call.name()
+                        + " is not supported; use %, similarity() or ILIKE");
+              }),
           Overload.of("@@", ANY, ANY)
-              .returns(
-                  call -> {
-                    throw Refusal.unsupported(
-                        "text search with @@ is not supported; use an FTS5 table and MATCH");
-                  }));
+              .returns(call -> {
+                throw Refusal.unsupported(
+                    "text search with @@ is not supported; use an FTS5 table and MATCH");
+              }));
 
   private TextOperators() {}
 

@@ -162,10 +162,8 @@ final class ClientCallTest {
 
   @Test
   void refusalAtCreationNamesRoutineAndLine() {
-    assertThatThrownBy(
-            () ->
-                analyze(
-                    "CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN\nDELETE FROM document; END'"))
+    assertThatThrownBy(() ->
+            analyze("CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN\nDELETE FROM document; END'"))
         .hasMessageContainingAll("virtual tables", "procedure p", "line 2", "0AL01");
   }
 }

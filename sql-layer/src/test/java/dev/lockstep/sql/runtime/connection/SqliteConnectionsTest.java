@@ -70,11 +70,10 @@ final class SqliteConnectionsTest {
       writer.execute("BEGIN IMMEDIATE");
       writer.execute("DELETE FROM r WHERE x0 > 0");
       writer.requestStop(true);
-      assertThatThrownBy(
-              () ->
-                  writer.execute(
-                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
-                          + " SELECT count(*) FROM n"))
+      assertThatThrownBy(() ->
+              writer.execute(
+                  "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
+                      + " SELECT count(*) FROM n"))
           .isInstanceOfSatisfying(
               SQLException.class,
               e -> assertThat(SqlErrors.classify(e).kind()).isEqualTo(SqlFailure.Kind.INTERRUPTED));

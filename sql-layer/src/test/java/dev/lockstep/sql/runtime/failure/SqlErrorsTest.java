@@ -106,16 +106,15 @@ final class SqlErrorsTest {
   void anInterruptIsNotTheStatementsFault() throws Exception {
     try (SqliteReader reader = SqliteReader.open(file)) {
       Thread interrupter =
-          new Thread(
-              () -> {
-                while (!Thread.currentThread().isInterrupted()) {
-                  try {
-                    reader.interrupt();
-                  } catch (SQLException failure) {
-                    throw new AssertionError(failure);
-                  }
-                }
-              });
+          new Thread(() -> {
+            while (!Thread.currentThread().isInterrupted()) {
+              try {
+                reader.interrupt();
+              } catch (SQLException failure) {
+                throw new AssertionError(failure);
+              }
+            }
+          });
       interrupter.start();
       try {
         SQLException failure =

@@ -153,21 +153,19 @@ final class DateFunctionPropertyTest {
   @Provide
   Arbitrary<Call> pureCalls() {
     return Arbitraries.of(DateFunction.values())
-        .flatMap(
-            function ->
-                function == DateFunction.TIMEDIFF
-                    ? timeValues().list().ofSize(2).map(list -> new Call(function, list))
-                    : Combinators.combine(formats(), timeValues(), modifiers().list().ofMaxSize(4))
-                        .as(
-                            (format, time, modifiers) -> {
-                              List<Object> arguments = new ArrayList<>();
-                              if (function == DateFunction.STRFTIME) {
-                                arguments.add(format);
-                              }
-                              arguments.add(time);
-                              arguments.addAll(modifiers);
-                              return new Call(function, arguments);
-                            }));
+        .flatMap(function ->
+            function == DateFunction.TIMEDIFF
+                ? timeValues().list().ofSize(2).map(list -> new Call(function, list))
+                : Combinators.combine(formats(), timeValues(), modifiers().list().ofMaxSize(4))
+                    .as((format, time, modifiers) -> {
+                      List<Object> arguments = new ArrayList<>();
+                      if (function == DateFunction.STRFTIME) {
+                        arguments.add(format);
+                      }
+                      arguments.add(time);
+                      arguments.addAll(modifiers);
+                      return new Call(function, arguments);
+                    }));
   }
 
   private static Arbitrary<Object> timeValues() {
@@ -183,9 +181,8 @@ final class DateFunctionPropertyTest {
                 Arbitraries.integers().between(0, 60),
                 Arbitraries.of("", ":00", ":59", ":60", ":07.1", ":33.3335", ":59.9999", ":1"),
                 Arbitraries.of("", "", "Z", " +01:00", "-14:00", "+25:00", " z", "x"))
-            .as(
-                (hour, minute, rest, zone) ->
-                    String.format("%02d:%02d%s%s", hour, minute, rest, zone));
+            .as((hour, minute, rest, zone) ->
+                String.format("%02d:%02d%s%s", hour, minute, rest, zone));
     return Arbitraries.frequencyOf(
         Tuple.of(4, dates.map(Object.class::cast)),
         Tuple.of(

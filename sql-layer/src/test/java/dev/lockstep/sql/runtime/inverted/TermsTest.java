@@ -19,11 +19,10 @@ final class TermsTest {
   void trigramsOfATextAreThoseOfItsLowerAndUpperCase() {
     assertThat(
             IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
-                .filter(
-                    letter ->
-                        Trigrams.folded(LetterCase.LOWER.apply(letter)) != Trigrams.folded(letter)
-                            || Trigrams.folded(LetterCase.UPPER.apply(letter))
-                                != Trigrams.folded(letter)))
+                .filter(letter ->
+                    Trigrams.folded(LetterCase.LOWER.apply(letter)) != Trigrams.folded(letter)
+                        || Trigrams.folded(LetterCase.UPPER.apply(letter))
+                            != Trigrams.folded(letter)))
         .isEmpty();
   }
 

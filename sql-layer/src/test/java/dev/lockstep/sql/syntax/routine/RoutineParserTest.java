@@ -86,10 +86,9 @@ final class RoutineParserTest {
   @ParameterizedTest
   @CsvSource({"COMMIT, COMMIT", "NOTIFY a, CREATE FEED", "a[1][2] := 1, nested"})
   void refusalNamesFeatureRoutineAndLine(String statement, String feature) {
-    assertThatThrownBy(
-            () ->
-                RoutineParser.routine(
-                    "CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN\n" + statement + ";\nEND'"))
+    assertThatThrownBy(() ->
+            RoutineParser.routine(
+                "CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN\n" + statement + ";\nEND'"))
         .hasMessageContainingAll(feature, "(in p, line 2)", "0AL01");
   }
 

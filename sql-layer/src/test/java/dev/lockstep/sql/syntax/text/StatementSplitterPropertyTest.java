@@ -70,14 +70,13 @@ final class StatementSplitterPropertyTest {
 
   private static Arbitrary<String> trigger() {
     return Combinators.combine(Arbitraries.of("CREATE", "EXPLAIN CREATE TEMP"), words(), words())
-        .as(
-            (create, first, second) ->
-                create
-                    + " TRIGGER a INSERT ON t BEGIN SELECT "
-                    + first
-                    + "; SELECT CASE WHEN 1 THEN 2 END, "
-                    + second
-                    + "; END");
+        .as((create, first, second) ->
+            create
+                + " TRIGGER a INSERT ON t BEGIN SELECT "
+                + first
+                + "; SELECT CASE WHEN 1 THEN 2 END, "
+                + second
+                + "; END");
   }
 
   private static Arbitrary<String> words() {
@@ -85,13 +84,12 @@ final class StatementSplitterPropertyTest {
         Arbitraries.strings()
             .withChars("ab;'\"`[ -/*\n\u00e9")
             .ofMaxLength(6)
-            .flatMap(
-                inner ->
-                    Arbitraries.of(
-                        "'" + inner.replace("'", "''") + "'",
-                        "\"" + inner.replace("\"", "\"\"") + "\"",
-                        "`" + inner.replace("`", "``") + "`",
-                        "[" + inner + "]"));
+            .flatMap(inner ->
+                Arbitraries.of(
+                    "'" + inner.replace("'", "''") + "'",
+                    "\"" + inner.replace("\"", "\"\"") + "\"",
+                    "`" + inner.replace("`", "``") + "`",
+                    "[" + inner + "]"));
     Arbitrary<String> bare =
         Arbitraries.of("a", "1.5e-7", "?3", ":name", "$x", "-", "/", "*", "(", ")", ",", "end_");
     return Arbitraries.oneOf(quoted, bare)

@@ -116,11 +116,10 @@ final class InvalidCallsPropertyTest {
   private String fill(String form, int depth) {
     return Pattern.compile("#")
         .matcher(form.replace("@", pick(names)))
-        .replaceAll(
-            place ->
-                depth == 0 || random.nextInt(4) == 0
-                    ? pick(VALUES)
-                    : fill(pick(EXPRESSIONS), depth - 1));
+        .replaceAll(place ->
+            depth == 0 || random.nextInt(4) == 0
+                ? pick(VALUES)
+                : fill(pick(EXPRESSIONS), depth - 1));
   }
 
   private String pick(List<String> choices) {

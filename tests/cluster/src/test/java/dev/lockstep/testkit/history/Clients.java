@@ -44,16 +44,15 @@ public final class Clients implements AutoCloseable {
 
   public void start(Maker maker) {
     running.add(
-        threads.submit(
-            () -> {
-              try (Client client = maker.make()) {
-                while (!enough.get()) {
-                  client.act();
-                  done.incrementAndGet();
-                }
-              }
-              return null;
-            }));
+        threads.submit(() -> {
+          try (Client client = maker.make()) {
+            while (!enough.get()) {
+              client.act();
+              done.incrementAndGet();
+            }
+          }
+          return null;
+        }));
   }
 
   /**

@@ -53,15 +53,14 @@ final class ListAppendCheckerTest {
   }
 
   private void promiseToAll(Promise promised) {
-    history.replaceAll(
-        each ->
-            new ListTransaction(
-                each.number(),
-                each.invokedNanos(),
-                each.completedNanos(),
-                promised,
-                each.outcome(),
-                each.steps()));
+    history.replaceAll(each ->
+        new ListTransaction(
+            each.number(),
+            each.invokedNanos(),
+            each.completedNanos(),
+            promised,
+            each.outcome(),
+            each.steps()));
   }
 
   @Test

@@ -76,12 +76,11 @@ final class ClusterHealthIT {
         awaitText(() -> get(port, "/health/caught-up"), "503", "billing has not caught up");
         await()
             .atMost(PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(watch.problems().orElse(List.of()))
-                        .contains(
-                            new ProblemSample("no-majority", "critical", true, "", "billing"),
-                            new ProblemSample("node-down", "warning", true, "n2", "")));
+            .untilAsserted(() ->
+                assertThat(watch.problems().orElse(List.of()))
+                    .contains(
+                        new ProblemSample("no-majority", "critical", true, "", "billing"),
+                        new ProblemSample("node-down", "warning", true, "n2", "")));
 
         cluster.start("n2");
         awaitText(() -> get(port, "/health/caught-up"), "200");

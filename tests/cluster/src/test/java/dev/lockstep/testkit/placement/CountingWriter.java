@@ -28,11 +28,10 @@ final class CountingWriter implements AutoCloseable {
     run(url, "CREATE TABLE counted (n INTEGER)");
     connection = DriverManager.getConnection(url);
     writing =
-        thread.submit(
-            () -> {
-              write();
-              return null;
-            });
+        thread.submit(() -> {
+          write();
+          return null;
+        });
   }
 
   private void write() throws SQLException, InterruptedException {

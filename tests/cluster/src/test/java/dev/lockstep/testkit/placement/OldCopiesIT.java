@@ -160,12 +160,11 @@ final class OldCopiesIT {
     await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () ->
-                LeaderCall.ask(node, AdminResponse.Members.class, new GetMembers(), 1_000)
-                    .members()
-                    .stream()
-                    .noneMatch(member -> member.incarnation().isEmpty()));
+        .until(() ->
+            LeaderCall.ask(node, AdminResponse.Members.class, new GetMembers(), 1_000)
+                .members()
+                .stream()
+                .noneMatch(member -> member.incarnation().isEmpty()));
   }
 
   private Path copyOf(Path source) throws IOException {

@@ -67,9 +67,7 @@ final class Sql {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(
-            () ->
-                assertThat(listed(url, database, "state || ' ' || nodes"))
-                    .isEqualTo("ready " + nodes));
+        .untilAsserted(() ->
+            assertThat(listed(url, database, "state || ' ' || nodes")).isEqualTo("ready " + nodes));
   }
 }

@@ -295,10 +295,9 @@ final class ReplicaClient {
 
     private void end() {
       if (ended) {
-        group.guard(
-            () -> {
-              throw new AssertionError(operation + ": an attempt ended twice");
-            });
+        group.guard(() -> {
+          throw new AssertionError(operation + ": an attempt ended twice");
+        });
       }
       ended = true;
     }

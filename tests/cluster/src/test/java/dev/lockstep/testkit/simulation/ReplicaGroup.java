@@ -142,12 +142,11 @@ final class ReplicaGroup implements Host {
   /** Members that believe they lead: none, one, or with it some of the past. */
   List<String> leaders() {
     List<String> leaders = new ArrayList<>();
-    logs.forEach(
-        (member, log) -> {
-          if (log.status().leads()) {
-            leaders.add(member);
-          }
-        });
+    logs.forEach((member, log) -> {
+      if (log.status().leads()) {
+        leaders.add(member);
+      }
+    });
     return leaders;
   }
 

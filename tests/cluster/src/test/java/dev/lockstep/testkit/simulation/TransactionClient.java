@@ -105,12 +105,11 @@ final class TransactionClient {
   }
 
   private void next() {
-    later(
-        () -> {
-          if (!stopped && current == null) {
-            begin(chance.below(4) == 0);
-          }
-        });
+    later(() -> {
+      if (!stopped && current == null) {
+        begin(chance.below(4) == 0);
+      }
+    });
   }
 
   private void begin(boolean autocommit) {
@@ -269,13 +268,11 @@ final class TransactionClient {
         // As on a thread of its own: never inside the call that grants the lock.
         var unused =
             wait.outcome()
-                .thenAccept(
-                    outcome ->
-                        group.simulation.after(
-                            0,
-                            "client " + number + " has waited",
-                            () ->
-                                attempt(transaction, () -> waited(transaction, outcome), request)));
+                .thenAccept(outcome ->
+                    group.simulation.after(
+                        0,
+                        "client " + number + " has waited",
+                        () -> attempt(transaction, () -> waited(transaction, outcome), request)));
       }
     }
 
@@ -307,28 +304,26 @@ final class TransactionClient {
         return;
       }
       Operation next = plan.get(done);
-      request(
-          () -> {
-            StepOutcome result = provisional.statements().step(List.of(next.statement()));
-            script.add(new Step(List.of(next.statement()), digestOf(result)));
-            seen.addAll(next.seenIn(result.result()));
-            done++;
-            later(this::ifCurrent);
-          });
+      request(() -> {
+        StepOutcome result = provisional.statements().step(List.of(next.statement()));
+        script.add(new Step(List.of(next.statement()), digestOf(result)));
+        seen.addAll(next.seenIn(result.result()));
+        done++;
+        later(this::ifCurrent);
+      });
     }
 
     private void sideRequest(SideRequest request) {
       List<StatementCommand> query = List.of(translation.apply(request.query()));
-      request(
-          () -> {
-            if (request.isStep()) {
-              script.add(new Step(query, digestOf(provisional.statements().step(query))));
-            } else {
-              provisional.statements().ask(query);
-            }
-            sideRequests.removeFirst();
-            later(this::ifCurrent);
-          });
+      request(() -> {
+        if (request.isStep()) {
+          script.add(new Step(query, digestOf(provisional.statements().step(query))));
+        } else {
+          provisional.statements().ask(query);
+        }
+        sideRequests.removeFirst();
+        later(this::ifCurrent);
+      });
     }
 
     private void ifCurrent() {
@@ -370,12 +365,11 @@ final class TransactionClient {
       if (chance.with(0.2)) {
         replay();
       } else {
-        afterReadIndex(
-            () -> {
-              provisional.refresh(
-                  List.of(translation.apply(SideRequest.FIRST_OPEN_JOB.query())), () -> true);
-              replay();
-            });
+        afterReadIndex(() -> {
+          provisional.refresh(
+              List.of(translation.apply(SideRequest.FIRST_OPEN_JOB.query())), () -> true);
+          replay();
+        });
       }
     }
 
@@ -385,18 +379,17 @@ final class TransactionClient {
         return;
       }
       resumed++;
-      request(
-          () -> {
-            provisional.resume();
-            for (Step step : script) {
-              if (!step.seen().equals(digestOf(provisional.statements().step(step.statements())))) {
-                provisional.rollback();
-                conflicted();
-                return;
-              }
-            }
-            later(this::ifCurrent);
-          });
+      request(() -> {
+        provisional.resume();
+        for (Step step : script) {
+          if (!step.seen().equals(digestOf(provisional.statements().step(step.statements())))) {
+            provisional.rollback();
+            conflicted();
+            return;
+          }
+        }
+        later(this::ifCurrent);
+      });
     }
 
     private void lost(TransactionLostException e) {
@@ -447,21 +440,20 @@ final class TransactionClient {
       group
           .logs
           .get(member)
-          .readIndex(
-              (index, failure) -> {
-                if (over[0]) {
-                  return;
-                }
-                if (failure != null || !isAlive()) {
-                  elsewhere.run();
-                  return;
-                }
-                over[0] = true;
-                group.simulation.after(
-                    0,
-                    "client " + number + " has a read index",
-                    () -> (isAlive() ? action : elsewhere).run());
-              });
+          .readIndex((index, failure) -> {
+            if (over[0]) {
+              return;
+            }
+            if (failure != null || !isAlive()) {
+              elsewhere.run();
+              return;
+            }
+            over[0] = true;
+            group.simulation.after(
+                0,
+                "client " + number + " has a read index",
+                () -> (isAlive() ? action : elsewhere).run());
+          });
       group.simulation.after(
           timeoutMicros,
           "client " + number + " waits no longer for a read index",
@@ -478,34 +470,28 @@ final class TransactionClient {
       }
       ActiveTransaction committing = provisional;
       ReplicatedLog log = group.logs.get(member);
-      request(
-          () -> {
-            boolean proposed =
-                committing.commit(
-                    session,
-                    writeSequence,
-                    entry -> {
-                      commitSent = true;
-                      group.simulation.note(
-                          "client "
-                              + number
-                              + " proposes write "
-                              + writeSequence
-                              + " at "
-                              + member);
-                      log.propose(
-                          log.status().term(),
-                          new Attempt(
-                              entry,
-                              result -> ended(committing, result),
-                              this::committed,
-                              this::unanswered));
-                      return true;
-                    });
-            if (!proposed) {
-              end(Outcome.COMMITTED);
-            }
-          });
+      request(() -> {
+        boolean proposed =
+            committing.commit(
+                session,
+                writeSequence,
+                entry -> {
+                  commitSent = true;
+                  group.simulation.note(
+                      "client " + number + " proposes write " + writeSequence + " at " + member);
+                  log.propose(
+                      log.status().term(),
+                      new Attempt(
+                          entry,
+                          result -> ended(committing, result),
+                          this::committed,
+                          this::unanswered));
+                  return true;
+                });
+        if (!proposed) {
+          end(Outcome.COMMITTED);
+        }
+      });
     }
 
     /** As the node does when a commit's proposal has ended; the result is null if it has failed. */
@@ -555,24 +541,22 @@ final class TransactionClient {
       group
           .logs
           .get(leader)
-          .readIndex(
-              (index, failure) -> {
-                if (over[0] || current != this) {
-                  return;
-                }
-                over[0] = true;
-                if (failure != null || !group.replicas.containsKey(leader)) {
-                  unanswered();
-                  return;
-                }
-                SessionState state =
-                    group.replicas.get(leader).sessions().find(session).orElseThrow();
-                if (state.lastSequence() == writeSequence) {
-                  group.guard(() -> committed(state.lastResult()));
-                } else {
-                  later(this::ifCurrent);
-                }
-              });
+          .readIndex((index, failure) -> {
+            if (over[0] || current != this) {
+              return;
+            }
+            over[0] = true;
+            if (failure != null || !group.replicas.containsKey(leader)) {
+              unanswered();
+              return;
+            }
+            SessionState state = group.replicas.get(leader).sessions().find(session).orElseThrow();
+            if (state.lastSequence() == writeSequence) {
+              group.guard(() -> committed(state.lastResult()));
+            } else {
+              later(this::ifCurrent);
+            }
+          });
       group.simulation.after(
           timeoutMicros,
           "client " + number + " waits no longer for the outcome",

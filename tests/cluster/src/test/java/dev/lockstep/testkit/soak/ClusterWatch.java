@@ -45,11 +45,10 @@ final class ClusterWatch {
     copies.forEach((id, copy) -> incarnations.put(id, copy.incarnation()));
     return copies.keySet().equals(Set.copyOf(nodes))
         && copies.values().stream()
-            .anyMatch(
-                leader ->
-                    leader.is(CopyReport.Flag.SETTLED)
-                        && leader.group().members().equals(incarnations)
-                        && leader.group().voters().containsAll(nodes));
+            .anyMatch(leader ->
+                leader.is(CopyReport.Flag.SETTLED)
+                    && leader.group().members().equals(incarnations)
+                    && leader.group().voters().containsAll(nodes));
   }
 
   /** Waits until each of the nodes has applied what any of them has applied now. */

@@ -38,11 +38,10 @@ final class ProblemWatch {
             .filter(problem -> problem.node().equals(node) && problem.database().equals(database))
             .filter(problem -> kinds.contains(problem.kind()))
             .findFirst();
-    found.ifPresent(
-        problem -> {
-          report.progress("listed: " + problem.cause());
-          report.count("Checked", "listed problems, " + SoakReport.words(problem.kind()));
-        });
+    found.ifPresent(problem -> {
+      report.progress("listed: " + problem.cause());
+      report.count("Checked", "listed problems, " + SoakReport.words(problem.kind()));
+    });
     return found.isPresent();
   }
 

@@ -33,13 +33,12 @@ final class Relay implements AutoCloseable {
   void forward(int advertised, InetSocketAddress bound, Carrier carrier) throws IOException {
     ServerSocket listener = new ServerSocket(advertised, 200, InetAddress.getLoopbackAddress());
     listeners.add(listener);
-    start(
-        () -> {
-          while (!listener.isClosed()) {
-            Socket caller = listener.accept();
-            start(() -> connect(caller, bound, carrier));
-          }
-        });
+    start(() -> {
+      while (!listener.isClosed()) {
+        Socket caller = listener.accept();
+        start(() -> connect(caller, bound, carrier));
+      }
+    });
   }
 
   private static void connect(Socket caller, InetSocketAddress bound, Carrier carrier)
@@ -53,14 +52,13 @@ final class Relay implements AutoCloseable {
   }
 
   void start(Direction direction) {
-    threads.execute(
-        () -> {
-          try {
-            direction.run();
-          } catch (IOException | InterruptedException e) {
-            // One end of the connection is gone, or the relay was closed.
-          }
-        });
+    threads.execute(() -> {
+      try {
+        direction.run();
+      } catch (IOException | InterruptedException e) {
+        // One end of the connection is gone, or the relay was closed.
+      }
+    });
   }
 
   /** Reads a frame of either protocol, and returns what follows its length. */

@@ -67,14 +67,12 @@ final class ResourceLevels {
 
   /** Judges each measure in each role. The first quarter of the run is the warm-up. */
   void judge(SoakReport report) {
-    samples.forEach(
-        (measure, all) ->
-            all.stream()
-                .skip(Math.max(WARM_UP_SAMPLES_MIN, all.size() / 4))
-                .collect(groupingBy(Sample::role, TreeMap::new, mapping(Sample::value, toList())))
-                .forEach(
-                    (role, values) ->
-                        judge(measure.name() + " as " + role, measure.slack(), values, report)));
+    samples.forEach((measure, all) ->
+        all.stream()
+            .skip(Math.max(WARM_UP_SAMPLES_MIN, all.size() / 4))
+            .collect(groupingBy(Sample::role, TreeMap::new, mapping(Sample::value, toList())))
+            .forEach((role, values) ->
+                judge(measure.name() + " as " + role, measure.slack(), values, report)));
   }
 
   /** Compares the last third of {@code values} with the first. */

@@ -100,12 +100,11 @@ public final class Soak {
   }
 
   private void runRounds() throws InterruptedException {
-    step(
-        () -> {
-          cluster.createDatabases();
-          application.start(cluster.webPorts(), cluster.databases());
-          report.progress("the clients have started");
-        });
+    step(() -> {
+      cluster.createDatabases();
+      application.start(cluster.webPorts(), cluster.databases());
+      report.progress("the clients have started");
+    });
     for (Fault fault : options.faults) {
       step(() -> runRound(fault, Victim.LEADER_OF_MOVING_DATABASE));
     }
@@ -115,12 +114,11 @@ public final class Soak {
     }
     step(() -> resources.judge(report));
     step(() -> runRound(Fault.KILL_ALL, Victim.ANY_NODE));
-    step(
-        () -> {
-          application.tokens().awaitEveryFault();
-          application.finish();
-          cluster.stopAndCompare();
-        });
+    step(() -> {
+      application.tokens().awaitEveryFault();
+      application.finish();
+      cluster.stopAndCompare();
+    });
     if (!report.passed()) {
       cluster.problems().list().orElse(List.of()).forEach(each -> report.progress(each.toString()));
     }
@@ -151,18 +149,15 @@ public final class Soak {
     Files.write(
         options.directory.resolve("history-" + round + ".edn"), JepsenHistory.lines(history));
     ListAppendChecker.check(history)
-        .forEach(
-            anomaly ->
-                report.violation(
-                    "history " + round + ", " + anomaly.name(), anomaly.description()));
-    history.forEach(
-        transaction ->
-            report.count(
-                "Checked",
-                "list transactions, %s, %s"
-                    .formatted(
-                        transaction.promise().isolation().sqlName(),
-                        SoakReport.words(transaction.outcome()))));
+        .forEach(anomaly ->
+            report.violation("history " + round + ", " + anomaly.name(), anomaly.description()));
+    history.forEach(transaction ->
+        report.count(
+            "Checked",
+            "list transactions, %s, %s"
+                .formatted(
+                    transaction.promise().isolation().sqlName(),
+                    SoakReport.words(transaction.outcome()))));
     report.progress(
         "round %d: %s; %d list transactions; %s"
             .formatted(round, injected, history.size(), report.passed() ? "ok" : "FAILED"));
@@ -185,11 +180,10 @@ public final class Soak {
       return;
     }
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              step.run();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          step.run();
+          return null;
+        });
     Thread thread = new Thread(task, "soak-round");
     thread.start();
     long secondsMax = 3 * PATIENCE.toSeconds() + options.calmSeconds + options.faultSeconds;

@@ -163,11 +163,10 @@ final class SoakApplication implements AutoCloseable {
     Map<String, Long> before = new HashMap<>();
     running.forEach((name, client) -> before.put(name, client.completed()));
     tokens.awaitProgress();
-    running.forEach(
-        (name, client) ->
-            Soak.await(
-                "progress of " + name,
-                () -> client.completed() > before.get(name) || !report.passed()));
+    running.forEach((name, client) ->
+        Soak.await(
+            "progress of " + name,
+            () -> client.completed() > before.get(name) || !report.passed()));
   }
 
   /** Imitates a database that loses acknowledged writes and applies half a transfer. */
@@ -204,12 +203,11 @@ final class SoakApplication implements AutoCloseable {
         () ->
             !report.passed()
                 || ReplicaStatus.all().stream()
-                        .filter(
-                            replica ->
-                                replica
-                                    .directory()
-                                    .toAbsolutePath()
-                                    .startsWith(replicaDirectory().toAbsolutePath()))
+                        .filter(replica ->
+                            replica
+                                .directory()
+                                .toAbsolutePath()
+                                .startsWith(replicaDirectory().toAbsolutePath()))
                         .filter(replica -> replica.localReads() > 0)
                         .count()
                     == READ_CONSISTENCIES.size());

@@ -87,11 +87,10 @@ final class SoakReport {
 
   synchronized String text() {
     List<String> lines = new ArrayList<>();
-    sections.forEach(
-        (section, counts) -> {
-          lines.add(section);
-          counts.forEach((what, count) -> lines.add("%9s  %s".formatted(count, what)));
-        });
+    sections.forEach((section, counts) -> {
+      lines.add(section);
+      counts.forEach((what, count) -> lines.add("%9s  %s".formatted(count, what)));
+    });
     if (!levels.isEmpty()) {
       lines.add("Resources (medians of the first and the last third after the warm-up)");
       levels.forEach(level -> lines.add("  " + level));

@@ -76,11 +76,10 @@ final class TokenCheckerTest {
   void writesThatEndOrBeginWhileTheRowsAreReadPass() throws SQLException {
     String earlier = checker.begin("insert", null);
 
-    checker.check(
-        () -> {
-          checker.end(earlier, TokenChecker.SUCCESS, "");
-          return Map.of(checker.begin("insert", null), TokenChecker.PARTS);
-        });
+    checker.check(() -> {
+      checker.end(earlier, TokenChecker.SUCCESS, "");
+      return Map.of(checker.begin("insert", null), TokenChecker.PARTS);
+    });
 
     assertThat(report.passed()).isTrue();
   }

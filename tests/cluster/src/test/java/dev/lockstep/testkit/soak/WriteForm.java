@@ -24,30 +24,27 @@ enum WriteForm {
   UPDATE(WriteForm::updateEmptyTallies),
   RETURNING(write -> query(write, WriteForm.INSERT_BOTH + " RETURNING part", TokenChecker.PARTS)),
   GENERATED_KEYS(WriteForm::generateKeys),
-  UPSERT(
-      write ->
-          update(
-              write,
-              "INSERT INTO tally VALUES (?1, 1, 1), (?1, 2, 1)"
-                  + " ON CONFLICT (token, part) DO UPDATE SET copies = tally.copies + 1")),
-  MERGE(
-      write ->
-          update(
-              write,
-              """
-              MERGE INTO tally t
-              USING (SELECT CAST(?1 AS text) AS token, part FROM part) s
-              ON t.token = s.token AND t.part = s.part
-              WHEN MATCHED THEN UPDATE SET copies = t.copies + 1
-              WHEN NOT MATCHED THEN INSERT (token, part, copies) VALUES (s.token, s.part, 1)
-              """)),
+  UPSERT(write ->
+      update(
+          write,
+          "INSERT INTO tally VALUES (?1, 1, 1), (?1, 2, 1)"
+              + " ON CONFLICT (token, part) DO UPDATE SET copies = tally.copies + 1")),
+  MERGE(write ->
+      update(
+          write,
+          """
+          MERGE INTO tally t
+          USING (SELECT CAST(?1 AS text) AS token, part FROM part) s
+          ON t.token = s.token AND t.part = s.part
+          WHEN MATCHED THEN UPDATE SET copies = t.copies + 1
+          WHEN NOT MATCHED THEN INSERT (token, part, copies) VALUES (s.token, s.part, 1)
+          """)),
   BATCH(WriteForm::batch),
-  SCRIPT(
-      write ->
-          execute(
-              write,
-              "SELECT 1; INSERT INTO entry (token, part) VALUES ('$token', 1);"
-                  + " INSERT INTO entry (token, part) VALUES ('$token', 2)")),
+  SCRIPT(write ->
+      execute(
+          write,
+          "SELECT 1; INSERT INTO entry (token, part) VALUES ('$token', 1);"
+              + " INSERT INTO entry (token, part) VALUES ('$token', 2)")),
   DO(write -> execute(write, "DO $$ BEGIN PERFORM store_function('$token'); END $$")),
   CALL(write -> execute(write, "CALL store_procedure('$token')")),
   SELECT_FUNCTION(write -> query(write, "SELECT store_function(?)", List.of(2))),

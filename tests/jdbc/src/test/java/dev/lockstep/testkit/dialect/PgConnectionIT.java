@@ -81,11 +81,10 @@ final class PgConnectionIT {
     new Thread(query).start();
 
     await()
-        .until(
-            () -> {
-              pg.cancelQuery();
-              return query.isDone();
-            });
+        .until(() -> {
+          pg.cancelQuery();
+          return query.isDone();
+        });
 
     assertThatThrownBy(query::get).cause().hasFieldOrPropertyWithValue("SQLState", "57014");
     assertThat(value("SELECT 1")).isEqualTo(1);

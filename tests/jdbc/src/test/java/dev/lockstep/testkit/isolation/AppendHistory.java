@@ -42,12 +42,11 @@ final class AppendHistory {
   /** Returns the numbers that a query must see if it begins now. */
   Set<Integer> due(int transaction) {
     Set<Integer> numbers = new HashSet<>();
-    appends.forEach(
-        (number, writer) -> {
-          if (writer == transaction || committed.contains(writer)) {
-            numbers.add(number);
-          }
-        });
+    appends.forEach((number, writer) -> {
+      if (writer == transaction || committed.contains(writer)) {
+        numbers.add(number);
+      }
+    });
     return numbers;
   }
 
@@ -98,12 +97,11 @@ final class AppendHistory {
     if (!seen.containsAll(read.due)) {
       found.add("stale read");
     }
-    appends.forEach(
-        (number, writer) -> {
-          if (writers.contains(writer) && !seen.contains(number)) {
-            found.add("read of a part of a transaction");
-          }
-        });
+    appends.forEach((number, writer) -> {
+      if (writers.contains(writer) && !seen.contains(number)) {
+        found.add("read of a part of a transaction");
+      }
+    });
     return writers;
   }
 

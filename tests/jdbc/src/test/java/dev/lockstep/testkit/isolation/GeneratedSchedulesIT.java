@@ -119,10 +119,8 @@ final class GeneratedSchedulesIT {
                 attempt -> groupOf(attempt.transaction()),
                 TreeMap::new,
                 groupingBy(Attempt::outcome, TreeMap::new, counting())))
-        .forEach(
-            (group, outcomes) ->
-                System.out.printf(
-                    "Outcomes of %s, seed %d, %s: %s%n", name, SEED, group, outcomes));
+        .forEach((group, outcomes) ->
+            System.out.printf("Outcomes of %s, seed %d, %s: %s%n", name, SEED, group, outcomes));
   }
 
   private static String groupOf(GeneratedTransaction transaction) {

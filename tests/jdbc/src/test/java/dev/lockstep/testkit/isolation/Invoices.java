@@ -67,11 +67,10 @@ final class Invoices implements Subject {
   }
 
   private void issue(GeneratedTransaction transaction, int number) {
-    transaction.onCommit(
-        () ->
-            issued
-                .computeIfAbsent(series(transaction), series -> new ConcurrentLinkedQueue<>())
-                .add(number));
+    transaction.onCommit(() ->
+        issued
+            .computeIfAbsent(series(transaction), series -> new ConcurrentLinkedQueue<>())
+            .add(number));
   }
 
   @Override

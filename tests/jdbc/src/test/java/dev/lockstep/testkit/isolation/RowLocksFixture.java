@@ -136,10 +136,9 @@ abstract class RowLocksFixture {
         .atMost(PATIENCE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () ->
-                result.isDone()
-                    || cluster.status(leader).values().get("transactions.waiting").equals("1"));
+        .until(() ->
+            result.isDone()
+                || cluster.status(leader).values().get("transactions.waiting").equals("1"));
     assertThat(cluster.awaitLeader(PATIENCE)).as("the leader that has the locks").isEqualTo(leader);
     assertThat(result.isDone() ? result.get() : "waits").as(sql).isEqualTo("waits");
     return result;

@@ -264,13 +264,12 @@ final class RowLocksIT extends RowLocksFixture {
     String raise = "UPDATE item SET n = n + 1 WHERE id = 1";
     Connection lone = connect(NEW);
     Future<?> beside =
-        threads.submit(
-            () -> {
-              for (int i = 0; i < 100; i++) {
-                run(lone, raise);
-              }
-              return null;
-            });
+        threads.submit(() -> {
+          for (int i = 0; i < 100; i++) {
+            run(lone, raise);
+          }
+          return null;
+        });
     Connection counter = begin(NEW);
     for (int i = 0; i < 100; i++) {
       run(counter, raise + " RETURNING n");

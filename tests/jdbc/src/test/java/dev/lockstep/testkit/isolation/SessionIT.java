@@ -393,13 +393,12 @@ final class SessionIT {
       run(connection, "SELECT pg_advisory_xact_lock(" + i + ")");
       run(connection, BOOK);
       String next = "SELECT pg_advisory_xact_lock(" + (i + 1) % size + ")";
-      cycle.add(
-          () -> {
-            String locked = outcome(connection, next);
-            // Even a commit must keep nothing of the victim.
-            outcome(connection, "commit");
-            return locked;
-          });
+      cycle.add(() -> {
+        String locked = outcome(connection, next);
+        // Even a commit must keep nothing of the victim.
+        outcome(connection, "commit");
+        return locked;
+      });
     }
 
     List<String> outcomes = new ArrayList<>();
@@ -481,11 +480,10 @@ final class SessionIT {
       Future<?> waiting = threads.submit(() -> statement.execute(LOCK));
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                statement.cancel();
-                return waiting.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return waiting.isDone();
+          });
       assertThatThrownBy(waiting::get).cause().hasFieldOrPropertyWithValue("SQLState", "57014");
     }
   }

@@ -171,13 +171,12 @@ final class ChangeFeedIT {
       await()
           .atMost(PATIENCE)
           .ignoreExceptions()
-          .until(
-              () -> {
-                try (Connection pooled = pool.getConnection();
-                    ChangeFeed feed = ChangeFeed.open(pooled, FEED, start)) {
-                  return feed.poll(Duration.ofSeconds(3)).isEmpty();
-                }
-              });
+          .until(() -> {
+            try (Connection pooled = pool.getConnection();
+                ChangeFeed feed = ChangeFeed.open(pooled, FEED, start)) {
+              return feed.poll(Duration.ofSeconds(3)).isEmpty();
+            }
+          });
     }
   }
 
@@ -206,13 +205,12 @@ final class ChangeFeedIT {
     try {
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                try (SqlSession other = SqlSession.open(cluster.jdbcUrl() + PROPERTIES)) {
-                  other.run("DELETE FROM item WHERE id = 0");
-                }
-                return ChangeFeed.startPosition(connection, FEED) == position;
-              });
+          .until(() -> {
+            try (SqlSession other = SqlSession.open(cluster.jdbcUrl() + PROPERTIES)) {
+              other.run("DELETE FROM item WHERE id = 0");
+            }
+            return ChangeFeed.startPosition(connection, FEED) == position;
+          });
     } finally {
       cluster.tamper("n1", command -> command);
     }

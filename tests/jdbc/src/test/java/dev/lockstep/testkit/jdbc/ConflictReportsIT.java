@@ -100,11 +100,10 @@ final class ConflictReportsIT {
     try (Connection second = DriverManager.getConnection(NODE.jdbcUrl())) {
       second.setAutoCommit(false);
       FutureTask<Void> waiting =
-          new FutureTask<>(
-              () -> {
-                run(second, "SELECT balance FROM account FOR UPDATE");
-                return null;
-              });
+          new FutureTask<>(() -> {
+            run(second, "SELECT balance FROM account FOR UPDATE");
+            return null;
+          });
       new Thread(waiting).start();
       await()
           .atMost(PATIENCE)

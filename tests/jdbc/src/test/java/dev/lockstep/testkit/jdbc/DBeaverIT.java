@@ -276,10 +276,8 @@ final class DBeaverIT {
   /** SQLite's model ends a statement at the first semicolon, even within dollar quotes. */
   @Test
   void theErrorForHalfADefinitionSaysWhatToDo() {
-    assertThatThrownBy(
-            () ->
-                execute(
-                    "CREATE PROCEDURE half() LANGUAGE plpgsql AS $$ BEGIN DELETE FROM purchase"))
+    assertThatThrownBy(() ->
+            execute("CREATE PROCEDURE half() LANGUAGE plpgsql AS $$ BEGIN DELETE FROM purchase"))
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("42601"))
         .hasMessageContaining("select the whole definition and run it as one statement");

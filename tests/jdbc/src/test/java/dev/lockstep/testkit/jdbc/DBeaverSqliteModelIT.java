@@ -641,25 +641,23 @@ final class DBeaverSqliteModelIT {
   void aQueryIsStoppedByItsButton() throws Exception {
     try (Statement statement = main.createStatement()) {
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  statement.execute(
-                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT"
-                          + " count(*) FROM n");
-                  return null;
-                } catch (SQLException e) {
-                  return e;
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              statement.execute(
+                  "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT"
+                      + " count(*) FROM n");
+              return null;
+            } catch (SQLException e) {
+              return e;
+            }
+          });
       // The button may be pressed before the query has begun, and then does nothing.
       await()
           .atMost(Duration.ofMinutes(5))
-          .until(
-              () -> {
-                statement.cancel();
-                return failure.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return failure.isDone();
+          });
       assertThat((Throwable) failure.get()).isNotNull();
       assertThat(failure.get().getSQLState()).isEqualTo("57014");
       assertThat(main.isValid(5)).isTrue();

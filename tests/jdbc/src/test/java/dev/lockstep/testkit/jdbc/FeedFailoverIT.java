@@ -58,11 +58,10 @@ final class FeedFailoverIT {
     cluster = LocalCluster.start(directory, 3);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                    .map(id -> cluster.status(id).values())
-                    .allMatch(status -> status.get("format").equals(status.get("format.agreed"))));
+        .until(() ->
+            cluster.running().stream()
+                .map(id -> cluster.status(id).values())
+                .allMatch(status -> status.get("format").equals(status.get("format.agreed"))));
   }
 
   @AfterAll
@@ -89,10 +88,9 @@ final class FeedFailoverIT {
             .orElseThrow();
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream()
-                    .allMatch(id -> cluster.status(id).appliedIndex() >= created));
+        .until(() ->
+            cluster.running().stream()
+                .allMatch(id -> cluster.status(id).appliedIndex() >= created));
   }
 
   @AfterEach

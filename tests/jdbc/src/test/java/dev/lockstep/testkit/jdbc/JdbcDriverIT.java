@@ -556,16 +556,14 @@ final class JdbcDriverIT {
   void aRunningQueryIsCancelled() throws Exception {
     try (Statement statement = connection.createStatement()) {
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(SQLException.class, () -> statement.executeQuery(ENDLESS)));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(SQLException.class, () -> statement.executeQuery(ENDLESS)));
       await()
           .atMost(Duration.ofMinutes(5))
-          .until(
-              () -> {
-                statement.cancel();
-                return failure.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return failure.isDone();
+          });
       assertThat(failure.get().getSQLState()).isEqualTo("57014");
       assertThat(number("SELECT 1")).isEqualTo(1);
     }
@@ -748,11 +746,10 @@ final class JdbcDriverIT {
         try (Statement statement = reader.createStatement()) {
           await()
               .atMost(PATIENCE)
-              .until(
-                  () -> {
-                    ResultSet rows = statement.executeQuery("SELECT count(*) FROM t");
-                    return rows.next() && rows.getInt(1) == 1;
-                  });
+              .until(() -> {
+                ResultSet rows = statement.executeQuery("SELECT count(*) FROM t");
+                return rows.next() && rows.getInt(1) == 1;
+              });
         }
       }
     }
@@ -764,13 +761,12 @@ final class JdbcDriverIT {
     connection.close();
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              Map<String, String> values = nodes.status(leader()).values();
-              return values.get("connections").equals("0")
-                  && values.get("transactions").equals("0")
-                  && values.get("cursors").equals("0")
-                  && values.get("readers.inUse").equals("0");
-            });
+        .until(() -> {
+          Map<String, String> values = nodes.status(leader()).values();
+          return values.get("connections").equals("0")
+              && values.get("transactions").equals("0")
+              && values.get("cursors").equals("0")
+              && values.get("readers.inUse").equals("0");
+        });
   }
 }

@@ -51,10 +51,9 @@ final class LargeResultsIT {
     cluster = LocalCluster.start(directory, 3);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                String.valueOf(Command.FORMAT_VERSION)
-                    .equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
+        .until(() ->
+            String.valueOf(Command.FORMAT_VERSION)
+                .equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
   }
 
   @AfterAll
@@ -311,13 +310,12 @@ final class LargeResultsIT {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                assertThat(rows.next()).isTrue();
-              }
-              return System.nanoTime() > end;
-            });
+        .until(() -> {
+          for (int i = 0; i < 3; i++) {
+            assertThat(rows.next()).isTrue();
+          }
+          return System.nanoTime() > end;
+        });
     connection.commit();
   }
 

@@ -91,10 +91,9 @@ final class LocalTimeIT {
   private static void assertAlike() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
-                    == 1);
+        .until(() ->
+            cluster.running().stream().map(id -> cluster.status(id).digest()).distinct().count()
+                == 1);
   }
 
   @Test

@@ -120,11 +120,10 @@ final class MigrationCostIT {
     await()
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              long now = bytesTransferred();
-              return now - last.getAndSet(now) < FEW_PAGES * PAGE_BYTES / 4;
-            });
+        .until(() -> {
+          long now = bytesTransferred();
+          return now - last.getAndSet(now) < FEW_PAGES * PAGE_BYTES / 4;
+        });
   }
 
   private static long pagesOf(String migration) throws Exception {

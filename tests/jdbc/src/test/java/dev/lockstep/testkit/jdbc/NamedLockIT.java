@@ -78,31 +78,29 @@ final class NamedLockIT {
     CountDownLatch half = new CountDownLatch(clients * rounds / 2);
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
-      tasks.add(
-          () -> {
-            try (Connection connection = connect()) {
-              for (int round = 0; round < rounds; round++) {
-                assertThat(query(connection, "SELECT lockstep_lock('counter', 600)")).isEqualTo(1);
-                assertThat(inside.incrementAndGet()).isEqualTo(1);
-                long n = query(connection, "SELECT n FROM counter");
-                assertThat(update(connection, "UPDATE counter SET n = " + (n + 1))).isEqualTo(1);
-                inside.decrementAndGet();
-                half.countDown();
-                assertThat(query(connection, "SELECT lockstep_unlock('counter')")).isEqualTo(1);
-              }
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        try (Connection connection = connect()) {
+          for (int round = 0; round < rounds; round++) {
+            assertThat(query(connection, "SELECT lockstep_lock('counter', 600)")).isEqualTo(1);
+            assertThat(inside.incrementAndGet()).isEqualTo(1);
+            long n = query(connection, "SELECT n FROM counter");
+            assertThat(update(connection, "UPDATE counter SET n = " + (n + 1))).isEqualTo(1);
+            inside.decrementAndGet();
+            half.countDown();
+            assertThat(query(connection, "SELECT lockstep_unlock('counter')")).isEqualTo(1);
+          }
+        }
+        return null;
+      });
     }
-    tasks.add(
-        () -> {
-          assertThat(half.await(5, TimeUnit.MINUTES)).isTrue();
-          String leader = nodes.awaitLeader(PATIENCE);
-          nodes.kill(leader);
-          nodes.awaitLeader(PATIENCE);
-          nodes.start(leader);
-          return null;
-        });
+    tasks.add(() -> {
+      assertThat(half.await(5, TimeUnit.MINUTES)).isTrue();
+      String leader = nodes.awaitLeader(PATIENCE);
+      nodes.kill(leader);
+      nodes.awaitLeader(PATIENCE);
+      nodes.start(leader);
+      return null;
+    });
     Together.all(tasks);
     try (Connection connection = connect()) {
       assertThat(query(connection, "SELECT n FROM counter")).isEqualTo(clients * rounds);
@@ -143,13 +141,12 @@ final class NamedLockIT {
       new Thread(lock).start();
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  query(
-                          holder,
-                          "SELECT count(*) FROM lockstep.connections WHERE text LIKE '%FROM"
-                              + " wanted'")
-                      > 0);
+          .until(() ->
+              query(
+                      holder,
+                      "SELECT count(*) FROM lockstep.connections WHERE text LIKE '%FROM"
+                          + " wanted'")
+                  > 0);
       update(holder, "DROP VIEW wanted; CREATE VIEW wanted(name) AS " + definition);
       query(holder, "SELECT lockstep_unlock('job')");
       return lock.get();
@@ -205,20 +202,19 @@ final class NamedLockIT {
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       String entity = "entity" + i;
-      tasks.add(
-          () -> {
-            try (Connection session = connect();
-                Connection generator = connect()) {
-              for (int unit = 0; unit < units; unit++) {
-                session.setAutoCommit(false);
-                insert(session, entity, nextId(generator, entity));
-                insert(session, entity, nextId(generator, entity));
-                session.commit();
-                session.setAutoCommit(true);
-              }
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        try (Connection session = connect();
+            Connection generator = connect()) {
+          for (int unit = 0; unit < units; unit++) {
+            session.setAutoCommit(false);
+            insert(session, entity, nextId(generator, entity));
+            insert(session, entity, nextId(generator, entity));
+            session.commit();
+            session.setAutoCommit(true);
+          }
+        }
+        return null;
+      });
     }
     Together.all(tasks);
     try (Connection connection = connect()) {

@@ -104,12 +104,11 @@ final class PoolsIT {
       for (int i = 0; i < WORKERS; i++) {
         int worker = i;
         workers.add(
-            CompletableFuture.runAsync(
-                () -> {
-                  while (!tally.enough.get() && tally.errors.isEmpty()) {
-                    round(pool, worker, tally);
-                  }
-                }));
+            CompletableFuture.runAsync(() -> {
+              while (!tally.enough.get() && tally.errors.isEmpty()) {
+                round(pool, worker, tally);
+              }
+            }));
       }
       try {
         for (int i = 0; i < 2; i++) {
@@ -233,13 +232,12 @@ final class PoolsIT {
     for (String id : cluster.running()) {
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.status(id).values())
-                      .containsEntry("transactions", "0")
-                      .containsEntry("cursors", "0")
-                      .containsEntry("readers.inUse", "0")
-                      .containsEntry("connections", "0"));
+          .untilAsserted(() ->
+              assertThat(cluster.status(id).values())
+                  .containsEntry("transactions", "0")
+                  .containsEntry("cursors", "0")
+                  .containsEntry("readers.inUse", "0")
+                  .containsEntry("connections", "0"));
     }
   }
 

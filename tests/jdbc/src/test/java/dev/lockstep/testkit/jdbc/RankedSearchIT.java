@@ -110,13 +110,12 @@ final class RankedSearchIT {
     Connection other = clients.begin();
     other.setAutoCommit(true);
     FutureTask<Void> writes =
-        new FutureTask<>(
-            () -> {
-              for (int i = 0; i < 150 && writing.get(); i++) {
-                run(other, "INSERT INTO note VALUES ('rent')");
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          for (int i = 0; i < 150 && writing.get(); i++) {
+            run(other, "INSERT INTO note VALUES ('rent')");
+          }
+          return null;
+        });
     new Thread(writes, "writer").start();
     Connection connection = clients.begin();
     for (int commits = 0; commits < 10; ) {

@@ -104,11 +104,10 @@ final class RoutineLocksIT {
     new Thread(waiting).start();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                !clients
-                    .autocommit("SELECT 1 FROM lockstep.transactions WHERE wait_type = 'row'")
-                    .isEmpty());
+        .until(() ->
+            !clients
+                .autocommit("SELECT 1 FROM lockstep.transactions WHERE wait_type = 'row'")
+                .isEmpty());
 
     run(first, "UPDATE job SET state = 'taken' WHERE id = 1");
     first.commit();

@@ -64,11 +64,10 @@ final class RowWaitIT {
     new Thread(waiting).start();
     await()
         .atMost(Duration.ofMinutes(5))
-        .until(
-            () ->
-                !clients
-                    .autocommit("SELECT 1 FROM lockstep.transactions WHERE state = 'waiting'")
-                    .isEmpty());
+        .until(() ->
+            !clients
+                .autocommit("SELECT 1 FROM lockstep.transactions WHERE state = 'waiting'")
+                .isEmpty());
     holder.commit();
     waiting.get();
     waiter.commit();

@@ -134,9 +134,8 @@ final class SchemaErrorsIT {
       connection.setAutoCommit(autoCommit);
       assertThatThrownBy(() -> batch(connection, create, insert, "DELETE FROM lug", insert))
           .hasMessageContaining("entry 3: no such table: lug (at \"lug\", line 1, column 13,");
-      assertThatThrownBy(
-              () ->
-                  batch(connection, create, insert, "CREATE VIRTUAL TABLE v USING fts5()", insert))
+      assertThatThrownBy(() ->
+              batch(connection, create, insert, "CREATE VIRTUAL TABLE v USING fts5()", insert))
           .hasMessageContaining("entry 3: ");
       assertThatThrownBy(() -> batch(connection, create, insert, "DELETE FROM \"log", insert))
           .hasMessageContaining("entry 3: unrecognized token");
@@ -150,15 +149,14 @@ final class SchemaErrorsIT {
   void aBatchNamesNoEntryIfStatementsAndEntriesDiffer(String entry) throws SQLException {
     String insert = "INSERT INTO absent(x) VALUES (1)";
     try (Connection connection = connect()) {
-      assertThatThrownBy(
-              () ->
-                  batch(
-                      connection,
-                      "CREATE TABLE absent(x UNIQUE)",
-                      entry,
-                      insert,
-                      insert,
-                      "DELETE FROM log"))
+      assertThatThrownBy(() ->
+              batch(
+                  connection,
+                  "CREATE TABLE absent(x UNIQUE)",
+                  entry,
+                  insert,
+                  insert,
+                  "DELETE FROM log"))
           .hasMessageStartingWith("the batch was rolled back: UNIQUE");
     }
   }

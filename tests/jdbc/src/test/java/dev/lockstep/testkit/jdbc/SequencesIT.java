@@ -194,22 +194,20 @@ final class SequencesIT {
       new Thread(running).start();
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                seen.addAll(numbers(autocommit, query));
-                return counter(leader, "stepsInterrupted") >= enough;
-              });
+          .until(() -> {
+            seen.addAll(numbers(autocommit, query));
+            return counter(leader, "stepsInterrupted") >= enough;
+          });
     }
 
     @Override
     public void close() throws SQLException {
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                statement.cancel();
-                return running.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return running.isDone();
+          });
       statement.close();
     }
   }
@@ -643,14 +641,13 @@ final class SequencesIT {
   @Test
   void numberIsNotGivenTwiceBesideNewViews() throws Exception {
     FutureTask<Void> views =
-        new FutureTask<>(
-            () -> {
-              for (int i = 0; i < 30; i++) {
-                execute(autocommit, "CREATE VIEW passing AS SELECT 1");
-                execute(autocommit, "DROP VIEW passing");
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          for (int i = 0; i < 30; i++) {
+            execute(autocommit, "CREATE VIEW passing AS SELECT 1");
+            execute(autocommit, "DROP VIEW passing");
+          }
+          return null;
+        });
     new Thread(views).start();
     List<Long> given = new ArrayList<>();
     do {

@@ -41,12 +41,11 @@ final class SplitRequestsIT {
   void failedTextCommitsNothingFromBeforeItsPragma() throws SQLException {
     Connection connection = clients.begin();
 
-    assertThatThrownBy(
-            () ->
-                run(
-                    connection,
-                    "INSERT INTO t VALUES (2); PRAGMA foreign_keys = OFF; INSERT INTO t VALUES"
-                        + " (1)"))
+    assertThatThrownBy(() ->
+            run(
+                connection,
+                "INSERT INTO t VALUES (2); PRAGMA foreign_keys = OFF; INSERT INTO t VALUES"
+                    + " (1)"))
         .hasFieldOrPropertyWithValue("SQLState", "23505");
 
     assertThatThrownBy(connection::commit).hasFieldOrPropertyWithValue("SQLState", "25P02");

@@ -83,13 +83,12 @@ final class StreamingIT {
     for (String id : cluster.running()) {
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(status(id))
-                      .containsEntry("cursors", "0")
-                      .containsEntry("readers.inUse", "0")
-                      .containsEntry("requests.open", "0")
-                      .containsEntry("connections", "0"));
+          .untilAsserted(() ->
+              assertThat(status(id))
+                  .containsEntry("cursors", "0")
+                  .containsEntry("readers.inUse", "0")
+                  .containsEntry("requests.open", "0")
+                  .containsEntry("connections", "0"));
     }
   }
 
@@ -239,26 +238,24 @@ final class StreamingIT {
       statement.setFetchSize(1_000);
       AtomicLong read = new AtomicLong();
       CompletableFuture<SQLException> failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      SQLException.class,
-                      () -> {
-                        try (ResultSet rows =
-                            statement.executeQuery(LARGE.replace(" WHERE i < " + ROWS, ""))) {
-                          while (rows.next()) {
-                            read.incrementAndGet();
-                          }
-                        }
-                      }));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(
+                  SQLException.class,
+                  () -> {
+                    try (ResultSet rows =
+                        statement.executeQuery(LARGE.replace(" WHERE i < " + ROWS, ""))) {
+                      while (rows.next()) {
+                        read.incrementAndGet();
+                      }
+                    }
+                  }));
       await().atMost(PATIENCE).until(() -> read.get() > 10_000);
       await()
           .atMost(PATIENCE)
-          .until(
-              () -> {
-                statement.cancel();
-                return failure.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return failure.isDone();
+          });
       assertThat(failure.get().getSQLState()).isEqualTo("57014");
     }
     assertThat(update("INSERT INTO t VALUES (1, 'usable')")).isEqualTo(1);
@@ -319,11 +316,10 @@ final class StreamingIT {
       assertThat(strict.status("n1").values()).containsEntry("cursors", "1");
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(strict.status("n1").values())
-                      .containsEntry("cursors", "0")
-                      .containsEntry("readers.inUse", "0"));
+          .untilAsserted(() ->
+              assertThat(strict.status("n1").values())
+                  .containsEntry("cursors", "0")
+                  .containsEntry("readers.inUse", "0"));
       assertThatThrownBy(
               () -> {
                 while (rows.next()) {
@@ -354,14 +350,13 @@ final class StreamingIT {
     CompletableFuture<SQLException> failure;
     try (Statement statement = connection.createStatement()) {
       failure =
-          CompletableFuture.supplyAsync(
-              () ->
-                  catchThrowableOfType(
-                      SQLException.class,
-                      () ->
-                          statement.executeQuery(
-                              "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
-                                  + " SELECT max(i) FROM n")));
+          CompletableFuture.supplyAsync(() ->
+              catchThrowableOfType(
+                  SQLException.class,
+                  () ->
+                      statement.executeQuery(
+                          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
+                              + " SELECT max(i) FROM n")));
       await().atMost(PATIENCE).until(() -> ofLeader("readers.inUse") == 1);
       connection.abort(Runnable::run);
     }

@@ -472,14 +472,13 @@ final class SystemTablesIT {
   private static long openStateFiles() throws IOException {
     try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
       return descriptors
-          .filter(
-              descriptor -> {
-                try {
-                  return Files.readSymbolicLink(descriptor).endsWith("data.db");
-                } catch (IOException closedMeanwhile) {
-                  return false;
-                }
-              })
+          .filter(descriptor -> {
+            try {
+              return Files.readSymbolicLink(descriptor).endsWith("data.db");
+            } catch (IOException closedMeanwhile) {
+              return false;
+            }
+          })
           .count();
     }
   }
@@ -551,17 +550,16 @@ final class SystemTablesIT {
         Statement statement = busy.createStatement()) {
       busy.setAutoCommit(false);
       CompletableFuture<String> state =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  statement.executeQuery(
-                      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
-                          + " SELECT count(*) FROM n WHERE i < 0");
-                  return "it ended";
-                } catch (SQLException e) {
-                  return e.getSQLState();
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              statement.executeQuery(
+                  "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
+                      + " SELECT count(*) FROM n WHERE i < 0");
+              return "it ended";
+            } catch (SQLException e) {
+              return e.getSQLState();
+            }
+          });
       await(
           "the statement runs",
           () ->

@@ -198,14 +198,13 @@ final class WaitIT {
     // The node needs a moment to learn which tables the INSERT writes.
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              long before = status(cluster, "waits.reruns");
-              for (int i = 0; i < 20; i++) {
-                writer.run(insert);
-              }
-              return status(cluster, "waits.reruns") == before;
-            });
+        .until(() -> {
+          long before = status(cluster, "waits.reruns");
+          for (int i = 0; i < 20; i++) {
+            writer.run(insert);
+          }
+          return status(cluster, "waits.reruns") == before;
+        });
     writer.run("DELETE FROM audit", "INSERT INTO job VALUES (1, 'new')");
     assertThat(result(job)).isEqualTo("1");
 
@@ -251,12 +250,11 @@ final class WaitIT {
     List<Future<String>> results = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       results.add(
-          threads.submit(
-              () -> {
-                try (SqlSession session = connect(cluster, "")) {
-                  return session.query(ANY_JOB);
-                }
-              }));
+          threads.submit(() -> {
+            try (SqlSession session = connect(cluster, "")) {
+              return session.query(ANY_JOB);
+            }
+          }));
     }
     awaitParked(cluster, 20);
     await()
@@ -277,11 +275,10 @@ final class WaitIT {
       await()
           .atMost(PATIENCE)
           .ignoreExceptions()
-          .until(
-              () -> {
-                statement.cancel();
-                return query.isDone();
-              });
+          .until(() -> {
+            statement.cancel();
+            return query.isDone();
+          });
       assertFails(query, "57014");
 
       statement.setQueryTimeout(1);

@@ -97,11 +97,10 @@ final class WalLimitIT {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              write();
-              return query.isDone();
-            });
+        .until(() -> {
+          write();
+          return query.isDone();
+        });
 
     query.join();
     writeUntilTheWalIsReused();
@@ -123,12 +122,11 @@ final class WalLimitIT {
   private void writeUntilTheWalIsReused() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              long before = walBytes();
-              write();
-              return walBytes() == before && before > LIMIT_MIB << 20;
-            });
+        .until(() -> {
+          long before = walBytes();
+          write();
+          return walBytes() == before && before > LIMIT_MIB << 20;
+        });
   }
 
   private void write() throws SQLException {

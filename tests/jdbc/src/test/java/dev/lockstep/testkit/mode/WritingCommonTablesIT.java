@@ -70,12 +70,11 @@ final class WritingCommonTablesIT {
       for (boolean inTransactions : List.of(true, true, false, false)) {
         tasks.add(() -> work(inTransactions, claimed, begun));
       }
-      tasks.add(
-          () -> {
-            begun.await();
-            CLUSTER.killLeader();
-            return null;
-          });
+      tasks.add(() -> {
+        begun.await();
+        CLUSTER.killLeader();
+        return null;
+      });
       Together.all(tasks);
 
       // A worker may have stopped at the jobs of a transaction that then failed.

@@ -114,17 +114,14 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
     return new Answer(
         outcome,
         columns.stream()
-            .map(
-                each ->
-                    new Column(
-                        each.label, Values.typeName(each.type.split("/", -1)[0]), each.classes))
+            .map(each ->
+                new Column(each.label, Values.typeName(each.type.split("/", -1)[0]), each.classes))
             .toList(),
         rows.stream()
-            .map(
-                row ->
-                    IntStream.range(0, row.size())
-                        .mapToObj(i -> Values.asObject(columns.get(i).type, row.get(i)))
-                        .toList())
+            .map(row ->
+                IntStream.range(0, row.size())
+                    .mapToObj(i -> Values.asObject(columns.get(i).type, row.get(i)))
+                    .toList())
             .toList(),
         message);
   }
@@ -174,11 +171,10 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
       return outcome;
     }
     return rows.stream()
-        .map(
-            row ->
-                IntStream.range(0, row.size())
-                    .mapToObj(i -> isDecimal(i) ? Values.canonical(row.get(i)) : row.get(i))
-                    .collect(joining(BAR)))
+        .map(row ->
+            IntStream.range(0, row.size())
+                .mapToObj(i -> isDecimal(i) ? Values.canonical(row.get(i)) : row.get(i))
+                .collect(joining(BAR)))
         .collect(joining("; ", "[", "]"));
   }
 

@@ -197,12 +197,11 @@ final class BoundTypesComparisonIT {
   private static String normalized(String value) {
     return FRACTION
         .matcher(value)
-        .replaceAll(
-            number ->
-                new BigDecimal(number.group())
-                    .round(new MathContext(12))
-                    .stripTrailingZeros()
-                    .toPlainString());
+        .replaceAll(number ->
+            new BigDecimal(number.group())
+                .round(new MathContext(12))
+                .stripTrailingZeros()
+                .toPlainString());
   }
 
   private static List<String> linesOf(String file) throws Exception {

@@ -122,17 +122,16 @@ record KnownDifferences(
       Map<String, String> changes = changed.getOrDefault(each.title(), Map.of());
       Map<String, String> listed = new LinkedHashMap<>(Objects.requireNonNullElse(old, Map.of()));
       listed.putAll(changes);
-      listed.forEach(
-          (fact, value) -> {
-            String entry = each.title() + ", " + fact;
-            if (!mayBeListed(each, fact, value)) {
-              faults.add(entry + " is a wrong answer");
-            } else if (changes.containsKey(fact) && value.equals(factsOfRelease(each).get(fact))) {
-              faults.add(entry + " has not changed");
-            } else if (old != null && !old.containsKey(fact)) {
-              faults.add(entry + " was as in PostgreSQL, and must stay so");
-            }
-          });
+      listed.forEach((fact, value) -> {
+        String entry = each.title() + ", " + fact;
+        if (!mayBeListed(each, fact, value)) {
+          faults.add(entry + " is a wrong answer");
+        } else if (changes.containsKey(fact) && value.equals(factsOfRelease(each).get(fact))) {
+          faults.add(entry + " has not changed");
+        } else if (old != null && !old.containsKey(fact)) {
+          faults.add(entry + " was as in PostgreSQL, and must stay so");
+        }
+      });
     }
     unused.forEach(title -> faults.add(title + " is in no script"));
     return faults;

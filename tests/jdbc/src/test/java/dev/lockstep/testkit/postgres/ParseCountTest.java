@@ -171,13 +171,12 @@ final class ParseCountTest {
 
   private static List<String> callers() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(frame -> frame.getClassName() + "#" + frame.getMethodName())
-                    .filter(method -> method.startsWith("dev.lockstep.sql."))
-                    .map(method -> method.substring("dev.lockstep.sql.".length()))
-                    .toList());
+        .walk(frames ->
+            frames
+                .map(frame -> frame.getClassName() + "#" + frame.getMethodName())
+                .filter(method -> method.startsWith("dev.lockstep.sql."))
+                .map(method -> method.substring("dev.lockstep.sql.".length()))
+                .toList());
   }
 
   private static void define(String sql, StatementAnalyzer analyzer, SqliteWriter writer)

@@ -148,11 +148,10 @@ final class PostgresComparisonIT {
               "21000",
               "acos(2) > 0",
               "22003")
-          .forEach(
-              (condition, state) -> {
-                softly.assertThat(evaluate(postgres, condition)).as(condition).isEqualTo(state);
-                softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo(state);
-              });
+          .forEach((condition, state) -> {
+            softly.assertThat(evaluate(postgres, condition)).as(condition).isEqualTo(state);
+            softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo(state);
+          });
       softly.assertAll();
     }
   }

@@ -46,10 +46,8 @@ final class ReleasedScriptsIT {
 
   static List<Script> released() throws IOException {
     return Script.chosen().stream()
-        .filter(
-            script ->
-                script.cases().stream()
-                    .anyMatch(each -> known.released().containsKey(each.title())))
+        .filter(script ->
+            script.cases().stream().anyMatch(each -> known.released().containsKey(each.title())))
         .toList();
   }
 

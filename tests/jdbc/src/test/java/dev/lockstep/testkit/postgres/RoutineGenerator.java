@@ -110,10 +110,9 @@ final class RoutineGenerator {
   private String expand(String template, int depth) {
     return SYMBOL
         .matcher(template)
-        .replaceAll(
-            symbol -> {
-              List<String> choices = (depth < DEPTH_MAX ? rules : leaves).get(symbol.group(1));
-              return expand(choices.get(random.nextInt(choices.size())), depth + 1);
-            });
+        .replaceAll(symbol -> {
+          List<String> choices = (depth < DEPTH_MAX ? rules : leaves).get(symbol.group(1));
+          return expand(choices.get(random.nextInt(choices.size())), depth + 1);
+        });
   }
 }

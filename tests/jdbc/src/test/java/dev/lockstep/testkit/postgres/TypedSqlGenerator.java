@@ -269,12 +269,11 @@ final class TypedSqlGenerator {
 
   private String fill(String template, int depth) {
     return HOLE.matcher(template)
-        .replaceAll(
-            hole -> {
-              char type = hole.group().charAt(1);
-              return Matcher.quoteReplacement(
-                  hole.group().startsWith("#") ? constant(type) : expression(type, depth));
-            });
+        .replaceAll(hole -> {
+          char type = hole.group().charAt(1);
+          return Matcher.quoteReplacement(
+              hole.group().startsWith("#") ? constant(type) : expression(type, depth));
+        });
   }
 
   private String expression(char type, int depth) {

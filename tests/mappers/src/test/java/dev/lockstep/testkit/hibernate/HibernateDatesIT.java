@@ -158,12 +158,11 @@ class HibernateDatesIT extends HibernateOnNodes {
 
   @Test
   void functionsGiveWhatJavaComputes() {
-    inTransaction(
-        session -> {
-          for (int i = 0; i < MOMENTS.size(); i++) {
-            session.persist(new Appointment(i, MOMENTS.get(i)));
-          }
-        });
+    inTransaction(session -> {
+      for (int i = 0; i < MOMENTS.size(); i++) {
+        session.persist(new Appointment(i, MOMENTS.get(i)));
+      }
+    });
     SoftAssertions all = new SoftAssertions();
     for (Expression expression : EXPRESSIONS) {
       all.assertThatCode(
@@ -182,16 +181,15 @@ class HibernateDatesIT extends HibernateOnNodes {
   }
 
   private List<?> values(String expression) {
-    return sessions.fromSession(
-        session -> {
-          var query =
-              session.createSelectionQuery(
-                  "select " + expression + " from Appointment order by id", Object.class);
-          if (expression.contains(":other")) {
-            query.setParameter("other", OTHER);
-          }
-          return query.getResultList();
-        });
+    return sessions.fromSession(session -> {
+      var query =
+          session.createSelectionQuery(
+              "select " + expression + " from Appointment order by id", Object.class);
+      if (expression.contains(":other")) {
+        query.setParameter("other", OTHER);
+      }
+      return query.getResultList();
+    });
   }
 
   /** Hibernate's numbers are of several classes. */

@@ -81,32 +81,29 @@ final class HibernateIT extends HibernateOnNodes {
     sample.text = "long".repeat(10_000);
     sample.kind = Kind.BUSINESS;
     inTransaction(session -> session.persist(sample));
-    inTransaction(
-        session ->
-            assertThat(session.find(Sample.class, sample.id))
-                .usingRecursiveComparison()
-                .isEqualTo(sample));
+    inTransaction(session ->
+        assertThat(session.find(Sample.class, sample.id))
+            .usingRecursiveComparison()
+            .isEqualTo(sample));
     Sample empty = new Sample();
     empty.id = UUID.randomUUID();
     inTransaction(session -> session.persist(empty));
-    inTransaction(
-        session ->
-            assertThat(session.find(Sample.class, empty.id))
-                .usingRecursiveComparison()
-                .isEqualTo(empty));
+    inTransaction(session ->
+        assertThat(session.find(Sample.class, empty.id))
+            .usingRecursiveComparison()
+            .isEqualTo(empty));
     assertThat(
-            sessions.<Long>fromSession(
-                session ->
-                    session
-                        .createSelectionQuery(
-                            "select count(*) from Sample s where s.day = :day and s.moment <="
-                                + " :moment and s.active and s.price > 12345678.89 and s.kind ="
-                                + " :kind",
-                            Long.class)
-                        .setParameter("day", sample.day)
-                        .setParameter("moment", sample.moment)
-                        .setParameter("kind", sample.kind)
-                        .getSingleResult()))
+            sessions.<Long>fromSession(session ->
+                session
+                    .createSelectionQuery(
+                        "select count(*) from Sample s where s.day = :day and s.moment <="
+                            + " :moment and s.active and s.price > 12345678.89 and s.kind ="
+                            + " :kind",
+                        Long.class)
+                    .setParameter("day", sample.day)
+                    .setParameter("moment", sample.moment)
+                    .setParameter("kind", sample.kind)
+                    .getSingleResult()))
         .isEqualTo(1);
   }
 
@@ -117,26 +114,24 @@ final class HibernateIT extends HibernateOnNodes {
     inTransaction(session -> session.persist(sample));
     update("UPDATE Sample SET id = '" + sample.id + "'");
 
-    inTransaction(
-        session ->
-            assertThat(session.createSelectionQuery("select id from Sample", UUID.class).list())
-                .containsExactly(sample.id));
+    inTransaction(session ->
+        assertThat(session.createSelectionQuery("select id from Sample", UUID.class).list())
+            .containsExactly(sample.id));
   }
 
   @Test
   void batchesAreInsertedWithIdsOfTheTable() {
     int invoices = 120;
     Account account = new Account("ann", 0);
-    inTransaction(
-        session -> {
-          session.persist(account);
-          for (int i = 0; i < invoices; i++) {
-            Invoice invoice = new Invoice(account);
-            invoice.add("first");
-            invoice.add("second");
-            session.persist(invoice);
-          }
-        });
+    inTransaction(session -> {
+      session.persist(account);
+      for (int i = 0; i < invoices; i++) {
+        Invoice invoice = new Invoice(account);
+        invoice.add("first");
+        invoice.add("second");
+        session.persist(invoice);
+      }
+    });
     assertThat(number("select count(distinct i.id) from Invoice i")).isEqualTo(invoices);
     assertThat(number("select count(distinct l.id) from InvoiceLine l")).isEqualTo(2L * invoices);
     assertThat(number("select count(*) from Invoice i join i.lines l where i.account.name = 'ann'"))
@@ -158,13 +153,11 @@ final class HibernateIT extends HibernateOnNodes {
   @Test
   void aBrokenConstraintIsNamedAndTheTransactionRolledBack() {
     inTransaction(session -> session.persist(new Account("ann", 1)));
-    assertThatThrownBy(
-            () ->
-                inTransaction(
-                    session -> {
-                      session.persist(new Account("bob", 1));
-                      session.persist(new Account("ann", 2));
-                    }))
+    assertThatThrownBy(() ->
+            inTransaction(session -> {
+              session.persist(new Account("bob", 1));
+              session.persist(new Account("ann", 2));
+            }))
         .isInstanceOfSatisfying(
             ConstraintViolationException.class,
             e -> {
@@ -180,19 +173,17 @@ final class HibernateIT extends HibernateOnNodes {
     Invoice invoice = new Invoice(account);
     invoice.add("first");
     invoice.add("second");
-    inTransaction(
-        session -> {
-          session.persist(account);
-          session.persist(invoice);
-        });
-    inTransaction(
-        session -> {
-          Invoice found = session.find(Invoice.class, invoice.id);
-          assertThat(Hibernate.isInitialized(found.lines)).isFalse();
-          replaceLeader();
-          assertThat(found.lines).extracting(line -> line.text).containsExactly("first", "second");
-          found.account.balance = 7;
-        });
+    inTransaction(session -> {
+      session.persist(account);
+      session.persist(invoice);
+    });
+    inTransaction(session -> {
+      Invoice found = session.find(Invoice.class, invoice.id);
+      assertThat(Hibernate.isInitialized(found.lines)).isFalse();
+      replaceLeader();
+      assertThat(found.lines).extracting(line -> line.text).containsExactly("first", "second");
+      found.account.balance = 7;
+    });
     assertThat(number("select a.balance from Account a")).isEqualTo(7);
     Invoice detached = sessions.fromSession(session -> session.find(Invoice.class, invoice.id));
     assertThatThrownBy(() -> detached.lines.size()).isInstanceOf(LazyInitializationException.class);
@@ -206,15 +197,13 @@ final class HibernateIT extends HibernateOnNodes {
   void whoseReadsHaveChangedGets40001() {
     Account account = new Account("ann", 1);
     inTransaction(session -> session.persist(account));
-    assertThatThrownBy(
-            () ->
-                inTransaction(
-                    session -> {
-                      Account found =
-                          session.find(Account.class, account.id, LockModeType.PESSIMISTIC_WRITE);
-                      update("UPDATE Account SET balance = 5");
-                      found.ordinal++;
-                    }))
+    assertThatThrownBy(() ->
+            inTransaction(session -> {
+              Account found =
+                  session.find(Account.class, account.id, LockModeType.PESSIMISTIC_WRITE);
+              update("UPDATE Account SET balance = 5");
+              found.ordinal++;
+            }))
         .isInstanceOfAny(OptimisticLockException.class, PessimisticLockException.class)
         .matches(HibernateOnNodes::isSerializationFailure);
     assertThat(number("select a.balance from Account a where a.ordinal = 0")).isEqualTo(5);
@@ -228,26 +217,21 @@ final class HibernateIT extends HibernateOnNodes {
     int updates = 10;
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int client = 0; client < clients; client++) {
-      tasks.add(
-          () -> {
-            for (int i = 0; i < updates; i++) {
-              retrying(
-                  () ->
-                      inTransaction(
-                          session ->
-                              session.find(
-                                      Account.class, account.id, LockModeType.PESSIMISTIC_WRITE)
-                                  .balance++));
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        for (int i = 0; i < updates; i++) {
+          retrying(() ->
+              inTransaction(session ->
+                  session.find(Account.class, account.id, LockModeType.PESSIMISTIC_WRITE)
+                      .balance++));
+        }
+        return null;
+      });
     }
     Together.all(tasks);
     assertThat(number("select a.balance from Account a")).isEqualTo(clients * updates);
     assertThat(number("select sum(a.version) from Account a")).isEqualTo(clients * updates);
-    inTransaction(
-        session ->
-            session.find(Account.class, account.id, LockModeType.PESSIMISTIC_FORCE_INCREMENT));
+    inTransaction(session ->
+        session.find(Account.class, account.id, LockModeType.PESSIMISTIC_FORCE_INCREMENT));
     assertThat(number("select sum(a.version) from Account a")).isEqualTo(clients * updates + 1);
   }
 
@@ -267,21 +251,19 @@ final class HibernateIT extends HibernateOnNodes {
     for (int client = 0; client < clients; client++) {
       long from = ids.get(client);
       long to = ids.get((client + 1) % clients);
-      tasks.add(
-          () -> {
-            for (int i = 0; i < transfers; i++) {
-              retrying(() -> inTransaction(session -> transfer(session, from, to)));
-              third.countDown();
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        for (int i = 0; i < transfers; i++) {
+          retrying(() -> inTransaction(session -> transfer(session, from, to)));
+          third.countDown();
+        }
+        return null;
+      });
     }
-    tasks.add(
-        () -> {
-          assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
-          replaceLeader();
-          return null;
-        });
+    tasks.add(() -> {
+      assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
+      replaceLeader();
+      return null;
+    });
     Together.all(tasks);
     assertThat(number("select sum(a.balance) from Account a")).isEqualTo(3_000);
     assertThat(number("select sum(a.ordinal) from Account a")).isEqualTo(2L * clients * transfers);

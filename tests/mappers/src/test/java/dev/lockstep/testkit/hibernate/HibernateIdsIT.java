@@ -35,22 +35,21 @@ final class HibernateIdsIT extends HibernateOnNodes {
   /** What applications map, unchanged. */
   private static void persistAll(SessionFactory factory, ConcurrentLinkedQueue<Object> ids) {
     List<Object> persisted = new ArrayList<>();
-    factory.inTransaction(
-        session -> {
-          for (int i = 0; i < 60; i++) {
-            Event event = new Event();
-            session.persist(event);
-            persisted.add("event " + event.id);
-          }
-          for (int i = 0; i < 3; i++) {
-            Ticket ticket = new Ticket();
-            session.persist(ticket);
-            persisted.add("ticket " + ticket.id);
-            Page page = new Page("Moby-Dick");
-            session.persist(page);
-            persisted.add("page " + page.number);
-          }
-        });
+    factory.inTransaction(session -> {
+      for (int i = 0; i < 60; i++) {
+        Event event = new Event();
+        session.persist(event);
+        persisted.add("event " + event.id);
+      }
+      for (int i = 0; i < 3; i++) {
+        Ticket ticket = new Ticket();
+        session.persist(ticket);
+        persisted.add("ticket " + ticket.id);
+        Page page = new Page("Moby-Dick");
+        session.persist(page);
+        persisted.add("page " + page.number);
+      }
+    });
     ids.addAll(persisted);
   }
 
@@ -64,24 +63,22 @@ final class HibernateIdsIT extends HibernateOnNodes {
     CountDownLatch third = new CountDownLatch(applications * transactions / 3);
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < applications; i++) {
-      tasks.add(
-          () -> {
-            try (HikariDataSource own = pool(mode);
-                SessionFactory factory = sessions("none", own)) {
-              for (int n = 0; n < transactions; n++) {
-                persistAll(factory, ids);
-                third.countDown();
-              }
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        try (HikariDataSource own = pool(mode);
+            SessionFactory factory = sessions("none", own)) {
+          for (int n = 0; n < transactions; n++) {
+            persistAll(factory, ids);
+            third.countDown();
+          }
+        }
+        return null;
+      });
     }
-    tasks.add(
-        () -> {
-          assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
-          replaceLeader();
-          return null;
-        });
+    tasks.add(() -> {
+      assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
+      replaceLeader();
+      return null;
+    });
     Together.all(tasks);
     assertThat(ids).hasSize(applications * transactions * 66).doesNotHaveDuplicates();
     assertThat(number("select count(*) from Event")).isEqualTo(applications * transactions * 60L);
@@ -91,17 +88,16 @@ final class HibernateIdsIT extends HibernateOnNodes {
   /** The transaction has the turn all the time: nothing has to be lent, and nobody waits. */
   @Test
   void aBlockIsTakenWhileTheTransactionHasItsTurn() {
-    inTransaction(
-        session -> {
-          session.persist(new Account("ann", 1));
-          session.flush();
-          long lent = ofLeader("transactions.turnsLent");
-          for (int i = 0; i < 200; i++) {
-            session.persist(new Event());
-            session.persist(new Ticket());
-          }
-          assertThat(ofLeader("transactions.turnsLent")).isEqualTo(lent);
-        });
+    inTransaction(session -> {
+      session.persist(new Account("ann", 1));
+      session.flush();
+      long lent = ofLeader("transactions.turnsLent");
+      for (int i = 0; i < 200; i++) {
+        session.persist(new Event());
+        session.persist(new Ticket());
+      }
+      assertThat(ofLeader("transactions.turnsLent")).isEqualTo(lent);
+    });
     assertThat(number("select count(*) from Event")).isEqualTo(200);
   }
 
@@ -112,18 +108,16 @@ final class HibernateIdsIT extends HibernateOnNodes {
   @Test
   void idsOfATransactionThatIsRolledBackAreNotGivenAgain() {
     Set<Long> lost = new HashSet<>();
-    assertThatThrownBy(
-            () ->
-                inTransaction(
-                    session -> {
-                      for (int i = 0; i < 120; i++) {
-                        Event event = new Event();
-                        session.persist(event);
-                        lost.add(event.id);
-                      }
-                      session.flush();
-                      throw new IllegalStateException("changed my mind");
-                    }))
+    assertThatThrownBy(() ->
+            inTransaction(session -> {
+              for (int i = 0; i < 120; i++) {
+                Event event = new Event();
+                session.persist(event);
+                lost.add(event.id);
+              }
+              session.flush();
+              throw new IllegalStateException("changed my mind");
+            }))
         .hasMessage("changed my mind");
     try (SessionFactory other = sessions("none", pool)) {
       for (SessionFactory factory : List.of(sessions, other)) {
@@ -154,19 +148,18 @@ final class HibernateIdsIT extends HibernateOnNodes {
   void blocksAreThoseOfTheMapping() {
     List<Long> events = new ArrayList<>();
     List<Integer> tickets = new ArrayList<>();
-    inTransaction(
-        session -> {
-          for (int i = 0; i < 120; i++) {
-            Event event = new Event();
-            session.persist(event);
-            events.add(event.id);
-          }
-          for (int i = 0; i < 3; i++) {
-            Ticket ticket = new Ticket();
-            session.persist(ticket);
-            tickets.add(ticket.id);
-          }
-        });
+    inTransaction(session -> {
+      for (int i = 0; i < 120; i++) {
+        Event event = new Event();
+        session.persist(event);
+        events.add(event.id);
+      }
+      for (int i = 0; i < 3; i++) {
+        Ticket ticket = new Ticket();
+        session.persist(ticket);
+        tickets.add(ticket.id);
+      }
+    });
     assertThat(events).containsExactlyElementsOf(LongStream.rangeClosed(1, 120).boxed().toList());
     assertThat(tickets).containsExactly(1_000, 1_001, 1_002);
     // Hibernate's first block is the id 1 alone; the third of 50, 102 to 151, is begun.
@@ -191,11 +184,10 @@ final class HibernateIdsIT extends HibernateOnNodes {
       try (SessionFactory factory = sessions(action, pool)) {
         Ticket ticket = new Ticket();
         Event event = new Event();
-        factory.inTransaction(
-            session -> {
-              session.persist(ticket);
-              session.persist(event);
-            });
+        factory.inTransaction(session -> {
+          session.persist(ticket);
+          session.persist(event);
+        });
         assertThat(ticket.id).isGreaterThanOrEqualTo(5_000);
         assertThat(event.id).isGreaterThanOrEqualTo(650);
       }

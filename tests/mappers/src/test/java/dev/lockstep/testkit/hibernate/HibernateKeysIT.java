@@ -87,11 +87,10 @@ final class HibernateKeysIT extends HibernateOnNodes {
 
   @Test
   void innerTransactionPersistsTheSameTypeOfEntity() {
-    inTransaction(
-        outer -> {
-          outer.persist(new Choir());
-          newClub();
-        });
+    inTransaction(outer -> {
+      outer.persist(new Choir());
+      newClub();
+    });
 
     assertThat(number("select count(*) from Club")).isEqualTo(2);
   }
@@ -137,11 +136,10 @@ final class HibernateKeysIT extends HibernateOnNodes {
     fan.badge = new Badge();
     fan.badge.stars = 3;
 
-    inTransaction(
-        session -> {
-          session.persist(fan.badge);
-          session.persist(fan);
-        });
+    inTransaction(session -> {
+      session.persist(fan.badge);
+      session.persist(fan);
+    });
 
     assertThat(number("select sum(b.stars) from Fan f join f.badge b")).isEqualTo(3);
     inTransaction(session -> assertThat(session.find(Fan.class, 0L).badge.stars).isEqualTo(3));
@@ -150,9 +148,8 @@ final class HibernateKeysIT extends HibernateOnNodes {
   @Test
   void bulkUpdateChangesBothTablesOfAnEntity() {
     newClub();
-    inTransaction(
-        session ->
-            session.createMutationQuery("update Choir set fee = 1, voices = 4").executeUpdate());
+    inTransaction(session ->
+        session.createMutationQuery("update Choir set fee = 1, voices = 4").executeUpdate());
 
     assertThat(number("select sum(fee + voices) from Choir")).isEqualTo(5);
   }

@@ -109,11 +109,10 @@ final class HibernateLockRequestsIT {
             .setProperty("hibernate.connection.url", node.jdbcUrl())
             .setProperty("hibernate.hbm2ddl.auto", "create-only")
             .buildSessionFactory();
-    sessions.inTransaction(
-        session ->
-            session
-                .createNativeMutationQuery("INSERT INTO Seat (id, version) VALUES (1, 0)")
-                .executeUpdate());
+    sessions.inTransaction(session ->
+        session
+            .createNativeMutationQuery("INSERT INTO Seat (id, version) VALUES (1, 0)")
+            .executeUpdate());
   }
 
   @AfterAll
@@ -146,12 +145,11 @@ final class HibernateLockRequestsIT {
             LockModeType.PESSIMISTIC_WRITE,
             LockModeType.PESSIMISTIC_READ,
             LockModeType.PESSIMISTIC_FORCE_INCREMENT)) {
-      sessions.inTransaction(
-          session -> {
-            way.lock(session, mode, -1);
-            assertThatThrownBy(() -> lockElsewhere("NOWAIT"), "%s", mode)
-                .hasFieldOrPropertyWithValue("SQLState", "55P03");
-          });
+      sessions.inTransaction(session -> {
+        way.lock(session, mode, -1);
+        assertThatThrownBy(() -> lockElsewhere("NOWAIT"), "%s", mode)
+            .hasFieldOrPropertyWithValue("SQLState", "55P03");
+      });
       other.rollback();
     }
   }
@@ -177,46 +175,39 @@ final class HibernateLockRequestsIT {
   @Test
   void transactionSurvivesALockTimeout() throws SQLException {
     lockElsewhere("");
-    sessions.inTransaction(
-        session -> {
-          assertThatThrownBy(() -> Way.QUERY.lock(session, LockModeType.PESSIMISTIC_WRITE, 30))
-              .isInstanceOf(LockTimeoutException.class);
-          assertThat(session.getTransaction().getRollbackOnly()).isFalse();
-          assertThat(session.find(Seat.class, 1L)).isNotNull();
-        });
+    sessions.inTransaction(session -> {
+      assertThatThrownBy(() -> Way.QUERY.lock(session, LockModeType.PESSIMISTIC_WRITE, 30))
+          .isInstanceOf(LockTimeoutException.class);
+      assertThat(session.getTransaction().getRollbackOnly()).isFalse();
+      assertThat(session.find(Seat.class, 1L)).isNotNull();
+    });
   }
 
   @Test
   void nativeQueryTakesItsLock() {
-    sessions.inTransaction(
-        session -> {
-          session
-              .createNativeQuery("SELECT * FROM Seat", Seat.class)
-              .setHibernateLockMode(LockMode.PESSIMISTIC_WRITE)
-              .getResultList();
-          assertThatThrownBy(() -> lockElsewhere("NOWAIT"))
-              .hasFieldOrPropertyWithValue("SQLState", "55P03");
-        });
+    sessions.inTransaction(session -> {
+      session
+          .createNativeQuery("SELECT * FROM Seat", Seat.class)
+          .setHibernateLockMode(LockMode.PESSIMISTIC_WRITE)
+          .getResultList();
+      assertThatThrownBy(() -> lockElsewhere("NOWAIT"))
+          .hasFieldOrPropertyWithValue("SQLState", "55P03");
+    });
   }
 
   @Test
   void locksThatCannotBeTakenAreRefused() {
-    assertThatThrownBy(
-            () ->
-                sessions.inTransaction(
-                    session ->
-                        Way.DISTINCT.lock(
-                            session, LockModeType.PESSIMISTIC_WRITE, LockOptions.SKIP_LOCKED)))
+    assertThatThrownBy(() ->
+            sessions.inTransaction(session ->
+                Way.DISTINCT.lock(
+                    session, LockModeType.PESSIMISTIC_WRITE, LockOptions.SKIP_LOCKED)))
         .hasMessageContaining("not supported with DISTINCT");
-    assertThatThrownBy(
-            () ->
-                sessions.inTransaction(
-                    session ->
-                        session
-                            .createQuery(
-                                "select s from Seat s union select t from Seat t", Seat.class)
-                            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                            .getResultList()))
+    assertThatThrownBy(() ->
+            sessions.inTransaction(session ->
+                session
+                    .createQuery("select s from Seat s union select t from Seat t", Seat.class)
+                    .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                    .getResultList()))
         .hasMessageContaining("not supported with UNION");
   }
 }

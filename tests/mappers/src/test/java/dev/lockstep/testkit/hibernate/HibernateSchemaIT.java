@@ -107,11 +107,10 @@ final class HibernateSchemaIT {
   private static void assertDocumentIsStored(String action) {
     try (SessionFactory sessions = open(Document.class, action)) {
       sessions.inTransaction(session -> session.persist(new Document()));
-      sessions.inTransaction(
-          session ->
-              assertThat(session.find(Document.class, 1L))
-                  .usingRecursiveComparison()
-                  .isEqualTo(new Document()));
+      sessions.inTransaction(session ->
+          assertThat(session.find(Document.class, 1L))
+              .usingRecursiveComparison()
+              .isEqualTo(new Document()));
     }
   }
 
@@ -168,14 +167,13 @@ final class HibernateSchemaIT {
       execute(
           "UPDATE Ticket SET title = 'a longer title', price = 12345.67, views = 5000000000, note ="
               + " repeat('x', 300)");
-      sessions.inTransaction(
-          session -> {
-            assertThat(session.find(Ticket.class, 1L))
-                .extracting("code", "rate")
-                .containsExactly("abcdef", new BigDecimal("0.1234"));
-            assertThat(session.createNativeQuery("SELECT ticket FROM reply", Long.class).list())
-                .containsExactly(1L);
-          });
+      sessions.inTransaction(session -> {
+        assertThat(session.find(Ticket.class, 1L))
+            .extracting("code", "rate")
+            .containsExactly("abcdef", new BigDecimal("0.1234"));
+        assertThat(session.createNativeQuery("SELECT ticket FROM reply", Long.class).list())
+            .containsExactly(1L);
+      });
     }
   }
 }

@@ -46,13 +46,12 @@ final class HibernateSchemasIT {
     try (LocalCluster node = LocalCluster.start(directory, 1)) {
       for (String definitions : List.of("update", "create", "update", "validate")) {
         try (SessionFactory sessions = open(node, definitions)) {
-          sessions.inTransaction(
-              session -> {
-                Ledger ledger = new Ledger();
-                ledger.customer = new Customer();
-                session.persist(ledger.customer);
-                session.persist(ledger);
-              });
+          sessions.inTransaction(session -> {
+            Ledger ledger = new Ledger();
+            ledger.customer = new Customer();
+            session.persist(ledger.customer);
+            session.persist(ledger);
+          });
         }
       }
       try (SessionFactory sessions = open(node, "none")) {

@@ -72,13 +72,12 @@ final class HibernateSmallPoolIT {
         SessionFactory other = start("none")) {
       List<Callable<Void>> tasks = new ArrayList<>();
       for (SessionFactory factory : List.of(one, other, one, other, one, other)) {
-        tasks.add(
-            () -> {
-              for (int i = 0; i < 10; i++) {
-                ids.addAll(save(factory, true));
-              }
-              return null;
-            });
+        tasks.add(() -> {
+          for (int i = 0; i < 10; i++) {
+            ids.addAll(save(factory, true));
+          }
+          return null;
+        });
       }
       Together.all(tasks);
     }
@@ -110,21 +109,20 @@ final class HibernateSmallPoolIT {
   }
 
   private static List<String> save(SessionFactory factory, boolean commits) {
-    return factory.fromSession(
-        session -> {
-          session.beginTransaction();
-          Memo memo = new Memo();
-          session.persist(memo);
-          session.flush();
-          Receipt receipt = new Receipt();
-          session.persist(receipt);
-          if (commits) {
-            session.getTransaction().commit();
-          } else {
-            session.getTransaction().rollback();
-          }
-          return List.of("memo " + memo.id, "receipt " + receipt.id);
-        });
+    return factory.fromSession(session -> {
+      session.beginTransaction();
+      Memo memo = new Memo();
+      session.persist(memo);
+      session.flush();
+      Receipt receipt = new Receipt();
+      session.persist(receipt);
+      if (commits) {
+        session.getTransaction().commit();
+      } else {
+        session.getTransaction().rollback();
+      }
+      return List.of("memo " + memo.id, "receipt " + receipt.id);
+    });
   }
 
   private SessionFactory start(String definitions) {

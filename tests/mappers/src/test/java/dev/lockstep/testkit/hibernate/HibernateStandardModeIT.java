@@ -42,17 +42,16 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
     update("INSERT INTO Wallet (id, balance) VALUES ('" + ID + "', 0.30)");
 
     try (SessionFactory wallets = wallets("validate")) {
-      wallets.inTransaction(
-          session -> {
-            session
-                .createMutationQuery("update Wallet set balance = balance - :fee where id = :id")
-                .setParameter("fee", new BigDecimal("0.10"))
-                .setParameter("id", ID)
-                .executeUpdate();
-            assertThat(session.find(Wallet.class, ID).balance).isEqualTo("0.20");
-            assertThat(session.createSelectionQuery("select id from Wallet", UUID.class).list())
-                .containsExactly(ID);
-          });
+      wallets.inTransaction(session -> {
+        session
+            .createMutationQuery("update Wallet set balance = balance - :fee where id = :id")
+            .setParameter("fee", new BigDecimal("0.10"))
+            .setParameter("id", ID)
+            .executeUpdate();
+        assertThat(session.find(Wallet.class, ID).balance).isEqualTo("0.20");
+        assertThat(session.createSelectionQuery("select id from Wallet", UUID.class).list())
+            .containsExactly(ID);
+      });
     }
   }
 
@@ -82,15 +81,14 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
 
     try (SessionFactory wallets = wallets("none")) {
       wallets.inTransaction(session -> session.persist(added));
-      wallets.inSession(
-          session -> {
-            assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00");
-            assertThat(
-                    session
-                        .createNativeQuery("SELECT DISTINCT typeof(id) FROM Wallet", String.class)
-                        .list())
-                .containsExactly("text");
-          });
+      wallets.inSession(session -> {
+        assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00");
+        assertThat(
+                session
+                    .createNativeQuery("SELECT DISTINCT typeof(id) FROM Wallet", String.class)
+                    .list())
+            .containsExactly("text");
+      });
     }
   }
 
@@ -98,14 +96,13 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
   void rightAndLpadWork() {
     try (SessionFactory wallets = wallets("none")) {
       String query = "select right('abc', :n), right('abc', 5), lpad('abc', 4, '*')";
-      wallets.inSession(
-          session ->
-              assertThat(
-                      session
-                          .createSelectionQuery(query, Object[].class)
-                          .setParameter("n", 2)
-                          .getSingleResult())
-                  .containsExactly("bc", "abc", "*abc"));
+      wallets.inSession(session ->
+          assertThat(
+                  session
+                      .createSelectionQuery(query, Object[].class)
+                      .setParameter("n", 2)
+                      .getSingleResult())
+              .containsExactly("bc", "abc", "*abc"));
     }
   }
 
@@ -115,12 +112,11 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
       update(
           "INSERT INTO Wallet (id, balance) VALUES ('" + ID + "', NULL), (gen_random_uuid(), 1)");
       String query = "select id from Wallet order by balance";
-      wallets.inSession(
-          session -> {
-            assertThat(session.createSelectionQuery(query, UUID.class).list()).endsWith(ID);
-            assertThat(session.createSelectionQuery(query + " nulls first", UUID.class).list())
-                .startsWith(ID);
-          });
+      wallets.inSession(session -> {
+        assertThat(session.createSelectionQuery(query, UUID.class).list()).endsWith(ID);
+        assertThat(session.createSelectionQuery(query + " nulls first", UUID.class).list())
+            .startsWith(ID);
+      });
     }
   }
 }

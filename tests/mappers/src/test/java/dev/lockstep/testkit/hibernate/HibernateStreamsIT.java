@@ -39,11 +39,10 @@ final class HibernateStreamsIT extends HibernateOnNodes {
     for (String id : nodes.running()) {
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(nodes.status(id).values())
-                      .containsEntry("cursors", "0")
-                      .containsEntry("readers.inUse", "0"));
+          .untilAsserted(() ->
+              assertThat(nodes.status(id).values())
+                  .containsEntry("cursors", "0")
+                  .containsEntry("readers.inUse", "0"));
     }
     assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
   }
@@ -79,12 +78,11 @@ final class HibernateStreamsIT extends HibernateOnNodes {
   @Test
   void aStreamTakesTheMemoryOfOneBatch() {
     fill(MANY_ROWS);
-    sessions.inSession(
-        session -> {
-          try (Stream<String> rows = rows(session).getResultStream()) {
-            readAll(rows.iterator());
-          }
-        });
+    sessions.inSession(session -> {
+      try (Stream<String> rows = rows(session).getResultStream()) {
+        readAll(rows.iterator());
+      }
+    });
   }
 
   @Test
@@ -92,25 +90,23 @@ final class HibernateStreamsIT extends HibernateOnNodes {
     fill(ROWS);
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
-                    .containsEntry("format.agreed", String.valueOf(Command.FORMAT_VERSION)));
-    sessions.inTransaction(
-        session -> {
-          int read = 0;
-          try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
-            while (rows.next()) {
-              assertThat(Integer.parseInt(rows.get())).isEqualTo(++read);
-              if (read % 5_000 == 700) {
-                session
-                    .createNativeMutationQuery("DELETE FROM Event WHERE id = " + (read + 1))
-                    .executeUpdate();
-              }
-            }
+        .untilAsserted(() ->
+            assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
+                .containsEntry("format.agreed", String.valueOf(Command.FORMAT_VERSION)));
+    sessions.inTransaction(session -> {
+      int read = 0;
+      try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
+        while (rows.next()) {
+          assertThat(Integer.parseInt(rows.get())).isEqualTo(++read);
+          if (read % 5_000 == 700) {
+            session
+                .createNativeMutationQuery("DELETE FROM Event WHERE id = " + (read + 1))
+                .executeUpdate();
           }
-          assertThat(read).isEqualTo(ROWS);
-        });
+        }
+      }
+      assertThat(read).isEqualTo(ROWS);
+    });
     assertThat(number("select count(*) from Event")).isEqualTo(ROWS - 3);
   }
 
@@ -118,18 +114,17 @@ final class HibernateStreamsIT extends HibernateOnNodes {
   @Test
   void bothMayBeClosedEarly() {
     fill(ROWS);
-    sessions.inSession(
-        session -> {
-          try (Stream<String> rows = rows(session).getResultStream()) {
-            assertThat(rows.limit(700).mapToInt(Integer::parseInt).sum()).isEqualTo(700 * 701 / 2);
-          }
-          try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
-            assertThat(rows.next()).isTrue();
-            assertThat(Integer.parseInt(rows.get())).isEqualTo(1);
-          }
-          everythingButTheConnectionIsGivenBack();
-          assertThat(number("select count(*) from Event")).isEqualTo(ROWS);
-        });
+    sessions.inSession(session -> {
+      try (Stream<String> rows = rows(session).getResultStream()) {
+        assertThat(rows.limit(700).mapToInt(Integer::parseInt).sum()).isEqualTo(700 * 701 / 2);
+      }
+      try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
+        assertThat(rows.next()).isTrue();
+        assertThat(Integer.parseInt(rows.get())).isEqualTo(1);
+      }
+      everythingButTheConnectionIsGivenBack();
+      assertThat(number("select count(*) from Event")).isEqualTo(ROWS);
+    });
   }
 
   private static void everythingButTheConnectionIsGivenBack() {
@@ -143,19 +138,18 @@ final class HibernateStreamsIT extends HibernateOnNodes {
   @Test
   void aStreamGoesOnAtTheNextLeader() {
     fill(ROWS);
-    sessions.inSession(
-        session -> {
-          try (Stream<String> rows = rows(session).getResultStream()) {
-            Iterator<String> all = rows.iterator();
-            int read = 0;
-            while (all.hasNext()) {
-              assertThat(Integer.parseInt(all.next())).isEqualTo(++read);
-              if (read == ROWS / 2) {
-                replaceLeader();
-              }
-            }
-            assertThat(read).isEqualTo(ROWS);
+    sessions.inSession(session -> {
+      try (Stream<String> rows = rows(session).getResultStream()) {
+        Iterator<String> all = rows.iterator();
+        int read = 0;
+        while (all.hasNext()) {
+          assertThat(Integer.parseInt(all.next())).isEqualTo(++read);
+          if (read == ROWS / 2) {
+            replaceLeader();
           }
-        });
+        }
+        assertThat(read).isEqualTo(ROWS);
+      }
+    });
   }
 }

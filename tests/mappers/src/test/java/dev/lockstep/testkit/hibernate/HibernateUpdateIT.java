@@ -82,27 +82,23 @@ final class HibernateUpdateIT extends HibernateOnNodes {
     open(After.class, "update").close();
     open(After.class, "validate").close();
     try (SessionFactory bills = open(After.class, "update")) {
-      bills.inTransaction(
-          session -> {
-            After first = session.find(After.class, 1L);
-            assertThat(first.version).isZero();
-            assertThat(first.paid).isFalse();
-            assertThat(first.title).isNull();
-            first.mail = "ann@example.org";
-            first.code = "A";
-            first.title = "first";
-            first.book = 1;
-            first.page = 1;
-          });
+      bills.inTransaction(session -> {
+        After first = session.find(After.class, 1L);
+        assertThat(first.version).isZero();
+        assertThat(first.paid).isFalse();
+        assertThat(first.title).isNull();
+        first.mail = "ann@example.org";
+        first.code = "A";
+        first.title = "first";
+        first.book = 1;
+        first.page = 1;
+      });
       for (String same : List.of("mail = 'ann@example.org'", "code = 'A'", "book = 1, page = 1")) {
-        assertThatThrownBy(
-                () ->
-                    bills.inTransaction(
-                        session ->
-                            session
-                                .createNativeMutationQuery(
-                                    "UPDATE bill SET " + same + " WHERE id = 2")
-                                .executeUpdate()))
+        assertThatThrownBy(() ->
+                bills.inTransaction(session ->
+                    session
+                        .createNativeMutationQuery("UPDATE bill SET " + same + " WHERE id = 2")
+                        .executeUpdate()))
             .as(same)
             .isInstanceOf(ConstraintViolationException.class);
       }

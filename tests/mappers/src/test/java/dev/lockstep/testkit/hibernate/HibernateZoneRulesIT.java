@@ -88,24 +88,22 @@ final class HibernateZoneRulesIT {
   })
   void instantsAtEveryTransitionGetTheirLocalTime(String zone) {
     try (SessionFactory sessions = open(zone, "hibernate.connection.timeZone", "UTC")) {
-      sessions.inTransaction(
-          session -> {
-            ZoneRules rules = ZoneId.of(zone).getRules();
-            for (ZoneOffsetTransition next = rules.nextTransition(Instant.EPOCH);
-                next != null && next.getDateTimeAfter().getYear() < 2050;
-                next = rules.nextTransition(next.getInstant())) {
-              session.persist(Event.at(next.getInstant().minusMillis(1)));
-              session.persist(Event.at(next.getInstant()));
-            }
-            assertThat(
-                    session
-                        .createQuery(
-                            "select starts, cast(happened as LocalDateTime) from Event",
-                            Object[].class)
-                        .list())
-                .isNotEmpty()
-                .allSatisfy(row -> assertThat(row[1]).isEqualTo(row[0]));
-          });
+      sessions.inTransaction(session -> {
+        ZoneRules rules = ZoneId.of(zone).getRules();
+        for (ZoneOffsetTransition next = rules.nextTransition(Instant.EPOCH);
+            next != null && next.getDateTimeAfter().getYear() < 2050;
+            next = rules.nextTransition(next.getInstant())) {
+          session.persist(Event.at(next.getInstant().minusMillis(1)));
+          session.persist(Event.at(next.getInstant()));
+        }
+        assertThat(
+                session
+                    .createQuery(
+                        "select starts, cast(happened as LocalDateTime) from Event", Object[].class)
+                    .list())
+            .isNotEmpty()
+            .allSatisfy(row -> assertThat(row[1]).isEqualTo(row[0]));
+      });
     }
   }
 
@@ -120,30 +118,27 @@ final class HibernateZoneRulesIT {
   })
   void clockAgreesWithEachTypeOfAttribute(String setting, String value) {
     try (SessionFactory sessions = open("Asia/Tokyo", setting, value)) {
-      sessions.inTransaction(
-          session -> {
-            Event past = Event.at(Instant.now().minus(30, ChronoUnit.MINUTES));
-            Event future = Event.at(Instant.now().plus(30, ChronoUnit.MINUTES));
-            session.persist(past);
-            session.persist(future);
-            for (String attribute : List.of("happened", "starts", "legacy")) {
-              assertThat(
-                      session
-                          .createQuery(
-                              "from Event where current_timestamp > " + attribute, Event.class)
-                          .list())
-                  .as(attribute)
-                  .containsExactly(past);
-            }
-            Object[] now =
-                session
-                    .createQuery(
-                        "select instant, local datetime, current_timestamp", Object[].class)
-                    .getSingleResult();
-            assertThat((Instant) now[0]).isBetween(past.happened, future.happened);
-            assertThat((LocalDateTime) now[1]).isBetween(past.starts, future.starts);
-            assertThat((Timestamp) now[2]).isBetween(past.legacy, future.legacy);
-          });
+      sessions.inTransaction(session -> {
+        Event past = Event.at(Instant.now().minus(30, ChronoUnit.MINUTES));
+        Event future = Event.at(Instant.now().plus(30, ChronoUnit.MINUTES));
+        session.persist(past);
+        session.persist(future);
+        for (String attribute : List.of("happened", "starts", "legacy")) {
+          assertThat(
+                  session
+                      .createQuery("from Event where current_timestamp > " + attribute, Event.class)
+                      .list())
+              .as(attribute)
+              .containsExactly(past);
+        }
+        Object[] now =
+            session
+                .createQuery("select instant, local datetime, current_timestamp", Object[].class)
+                .getSingleResult();
+        assertThat((Instant) now[0]).isBetween(past.happened, future.happened);
+        assertThat((LocalDateTime) now[1]).isBetween(past.starts, future.starts);
+        assertThat((Timestamp) now[2]).isBetween(past.legacy, future.legacy);
+      });
     }
   }
 

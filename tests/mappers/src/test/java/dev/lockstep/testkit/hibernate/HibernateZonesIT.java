@@ -47,25 +47,23 @@ final class HibernateZonesIT extends HibernateOnNodes {
       inTransaction(session -> session.persist(given));
       assertThat(stored(i, LocalDateTime.class)).isEqualTo(moment);
       int id = i;
-      inTransaction(
-          session -> {
-            assertThat(session.find(Appointment.class, (long) id))
-                .usingRecursiveComparison()
-                .isEqualTo(given);
-            assertThat(
-                    session
-                        .createSelectionQuery(
-                            "select id from Appointment where at = :at", Long.class)
-                        .setParameter("at", moment)
-                        .getResultList())
-                .containsExactly((long) id);
-            assertThat(
-                    session
-                        .createNativeQuery("SELECT id FROM Appointment WHERE at = :at", Long.class)
-                        .setParameter("at", moment)
-                        .getResultList())
-                .containsExactly((long) id);
-          });
+      inTransaction(session -> {
+        assertThat(session.find(Appointment.class, (long) id))
+            .usingRecursiveComparison()
+            .isEqualTo(given);
+        assertThat(
+                session
+                    .createSelectionQuery("select id from Appointment where at = :at", Long.class)
+                    .setParameter("at", moment)
+                    .getResultList())
+            .containsExactly((long) id);
+        assertThat(
+                session
+                    .createNativeQuery("SELECT id FROM Appointment WHERE at = :at", Long.class)
+                    .setParameter("at", moment)
+                    .getResultList())
+            .containsExactly((long) id);
+      });
     }
   }
 
@@ -100,13 +98,12 @@ final class HibernateZonesIT extends HibernateOnNodes {
     update(
         "INSERT INTO Appointment(id, at, day, time)"
             + " VALUES (1, '2024-07-01 10:00:00', '2024-07-01', '12:00:00')");
-    inTransaction(
-        session -> {
-          assertThat(session.find(Appointment.class, 1L))
-              .usingRecursiveComparison()
-              .isEqualTo(new Appointment(1, MOMENTS.get(0)));
-          session.persist(new Appointment(2, MOMENTS.get(0)));
-        });
+    inTransaction(session -> {
+      assertThat(session.find(Appointment.class, 1L))
+          .usingRecursiveComparison()
+          .isEqualTo(new Appointment(1, MOMENTS.get(0)));
+      session.persist(new Appointment(2, MOMENTS.get(0)));
+    });
     assertThat(stored(2, String.class)).isEqualTo("2024-07-01 10:00:00");
   }
 

@@ -58,10 +58,9 @@ record HqlCase(String text, Map<String, String> notes) {
         cases.add(new HqlCase(line, new HashMap<>()));
       }
     }
-    cases.removeIf(
-        each ->
-            !org.hibernate.Version.getVersionString()
-                .startsWith(each.notes.getOrDefault("hibernate", "")));
+    cases.removeIf(each ->
+        !org.hibernate.Version.getVersionString()
+            .startsWith(each.notes.getOrDefault("hibernate", "")));
     return cases;
   }
 
@@ -104,12 +103,11 @@ record HqlCase(String text, Map<String, String> notes) {
   }
 
   private static <Q extends CommonQueryContract> Q bind(Q query, String hql) {
-    PARAMETERS.forEach(
-        (name, value) -> {
-          if (hql.contains(":" + name)) {
-            query.setParameter(name, value);
-          }
-        });
+    PARAMETERS.forEach((name, value) -> {
+      if (hql.contains(":" + name)) {
+        query.setParameter(name, value);
+      }
+    });
     return query;
   }
 

@@ -89,18 +89,16 @@ final class HqlComparisonIT {
     String reference = original.run(postgres);
     assertThat(reference).as("PostgreSQL").doesNotStartWith(HqlCase.REFUSED);
     String expected = notes.getOrDefault("lockstep", reference);
-    SoftAssertions.assertSoftly(
-        softly -> {
-          check(
-              softly.assertThat(original.run(stock)).as("stock"),
-              notes.getOrDefault("stock", reference));
-          check(
-              softly.assertThat(hql.run(standard)).as("standard"),
-              notes.getOrDefault("standard", expected));
-          check(
-              softly.assertThat(hql.run(sqlite)).as("sqlite"),
-              notes.getOrDefault("sqlite", expected));
-        });
+    SoftAssertions.assertSoftly(softly -> {
+      check(
+          softly.assertThat(original.run(stock)).as("stock"),
+          notes.getOrDefault("stock", reference));
+      check(
+          softly.assertThat(hql.run(standard)).as("standard"),
+          notes.getOrDefault("standard", expected));
+      check(
+          softly.assertThat(hql.run(sqlite)).as("sqlite"), notes.getOrDefault("sqlite", expected));
+    });
   }
 
   @Test

@@ -162,26 +162,24 @@ final class StockDialectIT {
   void hibernateChoosesItsOwnDialectBesideThePlugIn() {
     assertThat(sessions.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect())
         .isExactlyInstanceOf(PostgreSQLDialect.class);
-    assertThatThrownBy(
-            () ->
-                open(
-                    Map.of(
-                        "hibernate.connection.datasource",
-                        pool,
-                        "hibernate.dialect",
-                        "dev.lockstep.hibernate.LockstepDialect")))
+    assertThatThrownBy(() ->
+            open(
+                Map.of(
+                    "hibernate.connection.datasource",
+                    pool,
+                    "hibernate.dialect",
+                    "dev.lockstep.hibernate.LockstepDialect")))
         .hasStackTraceContaining("remove the setting hibernate.dialect");
   }
 
   @Test
   void updateRestoresWhatValidationMisses() {
     open("validate", pool).close();
-    sessions.inTransaction(
-        session ->
-            session
-                .createNativeMutationQuery(
-                    "ALTER TABLE Pet DROP owner_id; ALTER TABLE Owner DROP CONSTRAINT uk_mail")
-                .executeUpdate());
+    sessions.inTransaction(session ->
+        session
+            .createNativeMutationQuery(
+                "ALTER TABLE Pet DROP owner_id; ALTER TABLE Owner DROP CONSTRAINT uk_mail")
+            .executeUpdate());
     assertThatThrownBy(() -> open("validate", pool)).hasMessageContaining("owner_id");
     open("update", pool).close();
     open("update", pool).close();
@@ -212,12 +210,11 @@ final class StockDialectIT {
 
   @Test
   void bulkStatementsChangeAllTablesOfAnEntity() {
-    sessions.inTransaction(
-        session -> {
-          for (int i = 0; i < 60; i++) {
-            session.persist(i < 2 ? new Dog() : new Pet());
-          }
-        });
+    sessions.inTransaction(session -> {
+      for (int i = 0; i < 60; i++) {
+        session.persist(i < 2 ? new Dog() : new Pet());
+      }
+    });
     assertThat(change("update Dog set name = 'Max', tricks = tricks + 1 where name = 'Rex'"))
         .isEqualTo(2);
     assertThat(count("from Dog where name = 'Max' and tricks = 1")).isEqualTo(2);
@@ -236,16 +233,15 @@ final class StockDialectIT {
   void lockedRowIsSkippedOrRefused(int timeout) {
     sessions.inTransaction(session -> session.persist(new Owner()));
     try (SessionFactory others = open(Map.of("hibernate.connection.url", url()))) {
-      sessions.inTransaction(
-          holder -> {
-            assertThat(lock(holder, 60_000)).hasSize(1);
-            if (timeout == 0) {
-              assertThatThrownBy(() -> others.inTransaction(other -> lock(other, timeout)))
-                  .hasStackTraceContaining("LockTimeoutException");
-            } else {
-              others.inTransaction(other -> assertThat(lock(other, timeout)).isEmpty());
-            }
-          });
+      sessions.inTransaction(holder -> {
+        assertThat(lock(holder, 60_000)).hasSize(1);
+        if (timeout == 0) {
+          assertThatThrownBy(() -> others.inTransaction(other -> lock(other, timeout)))
+              .hasStackTraceContaining("LockTimeoutException");
+        } else {
+          others.inTransaction(other -> assertThat(lock(other, timeout)).isEmpty());
+        }
+      });
     }
   }
 

@@ -38,32 +38,29 @@ class JdbiIT extends SqlLibraryContract {
 
     @Override
     public long insert(Person person) {
-      return with(
-          handle ->
-              handle
-                  .createUpdate(INSERT)
-                  .bindMethods(person)
-                  .executeAndReturnGeneratedKeys("id")
-                  .mapTo(Long.class)
-                  .one());
+      return with(handle ->
+          handle
+              .createUpdate(INSERT)
+              .bindMethods(person)
+              .executeAndReturnGeneratedKeys("id")
+              .mapTo(Long.class)
+              .one());
     }
 
     @Override
     public Optional<Person> find(long id) {
-      return with(
-          handle ->
-              handle
-                  .createQuery("SELECT * FROM person WHERE id = :id")
-                  .bind("id", id)
-                  .mapTo(Person.class)
-                  .findOne());
+      return with(handle ->
+          handle
+              .createQuery("SELECT * FROM person WHERE id = :id")
+              .bind("id", id)
+              .mapTo(Person.class)
+              .findOne());
     }
 
     @Override
     public List<String> names() {
-      return with(
-          handle ->
-              handle.createQuery("SELECT name FROM person ORDER BY 1").mapTo(String.class).list());
+      return with(handle ->
+          handle.createQuery("SELECT name FROM person ORDER BY 1").mapTo(String.class).list());
     }
 
     @Override
@@ -78,33 +75,30 @@ class JdbiIT extends SqlLibraryContract {
 
     @Override
     public void insertAll(List<Person> people) {
-      with(
-          handle -> {
-            PreparedBatch batch = handle.prepareBatch(INSERT);
-            people.forEach(person -> batch.bindMethods(person).add());
-            return batch.execute();
-          });
+      with(handle -> {
+        PreparedBatch batch = handle.prepareBatch(INSERT);
+        people.forEach(person -> batch.bindMethods(person).add());
+        return batch.execute();
+      });
     }
 
     @Override
     public List<Long> insertAllForIds(List<Person> people) {
-      return with(
-          handle -> {
-            PreparedBatch batch = handle.prepareBatch(INSERT);
-            people.forEach(person -> batch.bindMethods(person).add());
-            return batch.executePreparedBatch("id").mapTo(Long.class).list();
-          });
+      return with(handle -> {
+        PreparedBatch batch = handle.prepareBatch(INSERT);
+        people.forEach(person -> batch.bindMethods(person).add());
+        return batch.executePreparedBatch("id").mapTo(Long.class).list();
+      });
     }
 
     @Override
     public void eachName(Consumer<String> reader) {
-      jdbi.useHandle(
-          handle ->
-              handle
-                  .createQuery("SELECT name FROM person ORDER BY 1")
-                  .setFetchSize(500)
-                  .mapTo(String.class)
-                  .forEach(reader));
+      jdbi.useHandle(handle ->
+          handle
+              .createQuery("SELECT name FROM person ORDER BY 1")
+              .setFetchSize(500)
+              .mapTo(String.class)
+              .forEach(reader));
     }
 
     @Override

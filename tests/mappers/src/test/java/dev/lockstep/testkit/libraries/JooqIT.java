@@ -119,11 +119,10 @@ class JooqIT extends SqlLibraryContract {
     @Override
     public void undone(Consumer<SqlLibrary> work) {
       try {
-        transaction(
-            nested -> {
-              work.accept(nested);
-              throw new Undo();
-            });
+        transaction(nested -> {
+          work.accept(nested);
+          throw new Undo();
+        });
       } catch (Undo e) {
         // As wished.
       }

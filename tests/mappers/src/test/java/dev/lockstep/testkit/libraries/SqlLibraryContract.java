@@ -135,13 +135,12 @@ abstract class SqlLibraryContract {
         """
             .formatted(rows));
     List<String> names = new ArrayList<>();
-    library.eachName(
-        name -> {
-          if (names.isEmpty()) {
-            assertThat(openCursors()).isEqualTo(1);
-          }
-          names.add(name);
-        });
+    library.eachName(name -> {
+      if (names.isEmpty()) {
+        assertThat(openCursors()).isEqualTo(1);
+      }
+      names.add(name);
+    });
     assertThat(names).hasSize(rows).startsWith("000001").endsWith("050000");
     assertThat(openCursors()).isZero();
   }
@@ -154,20 +153,17 @@ abstract class SqlLibraryContract {
 
   @Test
   void transactionsAreCommittedOrRolledBack() {
-    library.transaction(
-        inside -> {
-          long id = inside.insert(Person.named("kept"));
-          assertThat(inside.find(id)).isPresent();
-          inside.undone(nested -> nested.insert(Person.named("undone")));
-          inside.insert(Person.named("kept too"));
-        });
-    assertThatThrownBy(
-            () ->
-                library.transaction(
-                    inside -> {
-                      inside.insert(Person.named("lost"));
-                      throw new IllegalStateException("changed my mind");
-                    }))
+    library.transaction(inside -> {
+      long id = inside.insert(Person.named("kept"));
+      assertThat(inside.find(id)).isPresent();
+      inside.undone(nested -> nested.insert(Person.named("undone")));
+      inside.insert(Person.named("kept too"));
+    });
+    assertThatThrownBy(() ->
+            library.transaction(inside -> {
+              inside.insert(Person.named("lost"));
+              throw new IllegalStateException("changed my mind");
+            }))
         .hasStackTraceContaining("changed my mind");
     assertThat(library.names()).containsExactly("kept", "kept too");
   }
@@ -187,16 +183,15 @@ abstract class SqlLibraryContract {
   void transactionThatIsLostMayBeRunAgain() {
     long id = library.insert(Person.named("0"));
     List<Integer> attempts = new ArrayList<>();
-    repeated(
-        inside -> {
-          String name = inside.find(id).orElseThrow().name();
-          if (attempts.isEmpty()) {
-            // On another thread, as some libraries give a thread the connection it has already.
-            assertThat(supplyAsync(() -> library.rename(id, "10")).join()).isEqualTo(1);
-          }
-          attempts.add(1);
-          inside.rename(id, name + 1);
-        });
+    repeated(inside -> {
+      String name = inside.find(id).orElseThrow().name();
+      if (attempts.isEmpty()) {
+        // On another thread, as some libraries give a thread the connection it has already.
+        assertThat(supplyAsync(() -> library.rename(id, "10")).join()).isEqualTo(1);
+      }
+      attempts.add(1);
+      inside.rename(id, name + 1);
+    });
     assertThat(attempts).hasSize(2);
     assertThat(library.find(id).orElseThrow().name()).isEqualTo("101");
   }
@@ -251,11 +246,10 @@ abstract class SqlLibraryContract {
   private void write(String prefix, Set<String> written) {
     for (int i = 0; i < WRITES; i++) {
       String name = prefix + i;
-      repeated(
-          inside -> {
-            inside.insert(Person.named(name));
-            inside.insert(Person.named(name + "."));
-          });
+      repeated(inside -> {
+        inside.insert(Person.named(name));
+        inside.insert(Person.named(name + "."));
+      });
       written.add(name);
       written.add(name + ".");
     }

@@ -91,10 +91,8 @@ final class LiquibaseExtensionIT {
 
   @Test
   void foreignKeysAreOnAfterAFailedUpdate() throws Exception {
-    assertThatThrownBy(
-            () ->
-                update(
-                    "sql: {sql: PRAGMA foreign_keys = OFF; DELETE FROM crew; DELETE FROM missing}"))
+    assertThatThrownBy(() ->
+            update("sql: {sql: PRAGMA foreign_keys = OFF; DELETE FROM crew; DELETE FROM missing}"))
         .hasMessageContaining("missing");
 
     assertThat(rows("PRAGMA foreign_keys")).containsExactly("{foreign_keys=1}");

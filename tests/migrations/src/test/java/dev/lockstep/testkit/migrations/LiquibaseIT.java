@@ -299,13 +299,12 @@ final class LiquibaseIT {
       CountDownLatch together = new CountDownLatch(4);
       for (int i = 0; i < 4; i++) {
         updates.add(
-            threads.submit(
-                () -> {
-                  together.countDown();
-                  together.await();
-                  update();
-                  return null;
-                }));
+            threads.submit(() -> {
+              together.countDown();
+              together.await();
+              update();
+              return null;
+            }));
       }
       for (Future<?> update : updates) {
         update.get(5, TimeUnit.MINUTES);
@@ -339,11 +338,10 @@ final class LiquibaseIT {
                     return null;
                   }));
       Future<?> update =
-          threads.submit(
-              () -> {
-                other.update();
-                return null;
-              });
+          threads.submit(() -> {
+            other.update();
+            return null;
+          });
       await().atMost(PATIENCE).until(() -> update.isDone() || lock.hasChangeLogLock() && waits());
       assertThat(update.isDone()).isFalse();
       assertThat(executed()).isEmpty();

@@ -135,14 +135,13 @@ public final class ServedSnapshot extends LocalSnapshotReader {
 
   private void endWhenIdle() {
     CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
-        .execute(
-            () -> {
-              if (System.nanoTime() - lastRequestNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
-                endWhenIdle();
-              } else {
-                endQuietly();
-              }
-            });
+        .execute(() -> {
+          if (System.nanoTime() - lastRequestNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
+            endWhenIdle();
+          } else {
+            endQuietly();
+          }
+        });
   }
 
   private void endQuietly() {

@@ -165,11 +165,10 @@ final class VoteFile implements RaftMetaStorage {
    */
   private void writeUnlessHung(long newTerm, PeerId newVote) throws IOException {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              write(newTerm, newVote);
-              return null;
-            });
+        new FutureTask<>(() -> {
+          write(newTerm, newVote);
+          return null;
+        });
     if (!disk.isHung()) {
       writer = DaemonThreads.create("lockstep-vote", task);
       writer.start();

@@ -41,12 +41,11 @@ final class PeerOutbox {
     }
     try {
       to.eventLoop()
-          .execute(
-              () -> {
-                drain();
-                close();
-                to.close();
-              });
+          .execute(() -> {
+            drain();
+            close();
+            to.close();
+          });
     } catch (RejectedExecutionException e) {
       // The event loop has shut down and closed the connection, so just discard the queued frames.
       close();

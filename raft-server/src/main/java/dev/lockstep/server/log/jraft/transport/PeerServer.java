@@ -294,12 +294,11 @@ public final class PeerServer {
               }
             })
         .connect(new InetSocketAddress(to.getIp(), to.getPort()))
-        .addListener(
-            connected -> {
-              if (!connected.isSuccess()) {
-                connection.close(String.valueOf(connected.cause().getMessage()));
-              }
-            });
+        .addListener(connected -> {
+          if (!connected.isSuccess()) {
+            connection.close(String.valueOf(connected.cause().getMessage()));
+          }
+        });
   }
 
   /** Runs a task that may block. Returns false if no thread is available. */

@@ -231,12 +231,11 @@ final class ProposalBatcherTest {
       for (int thread = 0; thread < threads; thread++) {
         String name = thread + ":";
         done.add(
-            passing.submit(
-                () -> {
-                  for (int i = 0; i < each; i++) {
-                    pass(name + i);
-                  }
-                }));
+            passing.submit(() -> {
+              for (int i = 0; i < each; i++) {
+                pass(name + i);
+              }
+            }));
       }
       for (Future<?> one : done) {
         one.get();

@@ -62,9 +62,8 @@ class ReadIndexBatcherTest {
 
   private void read(String name) {
     rounds.add(
-        reads.add(
-            (index, failure) ->
-                ended.add(name + (failure == null ? " at " + index : " " + failure.kind()))));
+        reads.add((index, failure) ->
+            ended.add(name + (failure == null ? " at " + index : " " + failure.kind()))));
   }
 
   @Test

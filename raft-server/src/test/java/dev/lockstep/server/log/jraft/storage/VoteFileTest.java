@@ -114,10 +114,9 @@ final class VoteFileTest {
   @Test
   void nothingCountsAfterAVoteThatCouldNotBeStored() throws Exception {
     assertThat(votes.setTermAndVotedFor(5, SELF)).isTrue();
-    disk.simulate(
-        () -> {
-          throw new IOException("Input/output error");
-        });
+    disk.simulate(() -> {
+      throw new IOException("Input/output error");
+    });
     assertThat(votes.setTerm(6)).isFalse();
     disk.simulate(() -> {});
 
@@ -158,11 +157,10 @@ final class VoteFileTest {
   @Test
   void voteFailsWithoutWaitingForAHungDisk() {
     CountDownLatch mended = new CountDownLatch(1);
-    disk.simulate(
-        () -> {
-          disk.advance(DiskWatch.HUNG_MILLIS);
-          Uninterruptibles.awaitUninterruptibly(mended);
-        });
+    disk.simulate(() -> {
+      disk.advance(DiskWatch.HUNG_MILLIS);
+      Uninterruptibles.awaitUninterruptibly(mended);
+    });
 
     try {
       assertThat(votes.setTerm(6)).isFalse();

@@ -182,13 +182,12 @@ class PeerServerTest {
     ExecutorService executor = Executors.newSingleThreadExecutor();
     try {
       Future<?> refused =
-          executor.submit(
-              () -> {
-                while (true) {
-                  callers.add(new Caller());
-                  first.countDown();
-                }
-              });
+          executor.submit(() -> {
+            while (true) {
+              callers.add(new Caller());
+              first.countDown();
+            }
+          });
       first.await();
       server.release("shop");
       assertThatThrownBy(refused::get).hasCauseInstanceOf(IOException.class);
