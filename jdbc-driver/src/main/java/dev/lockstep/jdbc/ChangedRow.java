@@ -47,6 +47,7 @@ public final class ChangedRow {
    * @throws SQLException 42703 if there is no such column; 22001 if the value {@linkplain
    *     #isOmitted is omitted}
    */
+  @SuppressWarnings("ReferenceEquality")
   public Object get(String column) throws SQLException {
     Object value = find(column);
     if (value == ChangedRowParser.OMITTED) {
@@ -74,6 +75,7 @@ public final class ChangedRow {
   }
 
   /** Returns whether the feed lacks the column's value, because the value exceeds 1 MiB. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isOmitted(String column) throws SQLException {
     return find(column) == ChangedRowParser.OMITTED;
   }

@@ -73,6 +73,7 @@ final class PgConnectionAdapter implements InvocationHandler {
     return null;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private Object get(Object proxy, Method method, Object[] arguments) throws SQLException {
     return switch (method.getName()) {
       case "createArrayOf" -> connection.createArrayOf((String) arguments[0], boxed(arguments[1]));

@@ -68,6 +68,7 @@ final class PooledHandle implements InvocationHandler {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public Object invoke(Object self, Method method, Object[] arguments) throws Throwable {
     switch (method.getName()) {
       case "close":
@@ -127,6 +128,7 @@ final class PooledHandle implements InvocationHandler {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private DatabaseMetaData lent(DatabaseMetaData metaData) {
     return proxy(
         DatabaseMetaData.class,
@@ -164,6 +166,7 @@ final class PooledHandle implements InvocationHandler {
     return lent;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private InvocationHandler handler(LockstepStatement statement) {
     return (self, method, arguments) -> {
       switch (method.getName()) {

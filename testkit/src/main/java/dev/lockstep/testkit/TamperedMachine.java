@@ -26,6 +26,7 @@ final class TamperedMachine extends ForwardingStateMachine {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void apply(Iterator<CommittedEntry> batch) {
     List<CommittedEntry> entries = new ArrayList<>();
     while (batch.hasNext()) {

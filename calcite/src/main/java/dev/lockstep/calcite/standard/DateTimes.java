@@ -80,6 +80,7 @@ final class DateTimes {
    * Undoes the conversion to local time that is wrapped around a timestamp literal with a time
    * zone, and returns the literal in UTC. Returns any other expression unchanged.
    */
+  @SuppressWarnings("ReferenceEquality")
   private static SqlNode inUtc(SqlNode node) {
     return node instanceof SqlCall call && call.operandCount() == 3 && call.operand(2) == LOCAL_TIME
         ? call.operand(1)

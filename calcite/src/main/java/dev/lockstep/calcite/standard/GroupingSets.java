@@ -302,6 +302,7 @@ final class GroupingSets {
           && isSame(call.operand(0), value);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isSame(SqlNode left, SqlNode right) {
       if (left instanceof SqlIdentifier first && right instanceof SqlIdentifier second) {
         int length = Math.min(first.names.size(), second.names.size());

@@ -113,6 +113,7 @@ final class Laterals {
     return Nodes.as(rows(rewritten, columns.size()), name);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean usesLateralColumn(SqlJoin join) {
     return join.getCondition() instanceof SqlNodeList using
         && using.stream().anyMatch(name -> lateralValue((SqlIdentifier) name) != name);
@@ -187,6 +188,7 @@ final class Laterals {
    * Translates a select list's references to the columns of LATERAL subqueries. Each translated
    * column keeps its name as an alias.
    */
+  @SuppressWarnings("ReferenceEquality")
   SqlNodeList items(SqlNodeList items) {
     List<SqlNode> result = new ArrayList<>();
     for (SqlNode item : items) {
@@ -251,6 +253,7 @@ final class Laterals {
 
   private final class Substitution extends SqlShuttle {
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public SqlNode visit(SqlIdentifier name) {
       SqlNode value = lateralValue(name);
       return value == name
@@ -271,6 +274,7 @@ final class Laterals {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public SqlNode visit(SqlCall call) {
       if (call.getKind() == SqlKind.AS) {
         SqlNode operand = call.operand(0);

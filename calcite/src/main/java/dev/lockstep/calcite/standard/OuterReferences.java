@@ -52,6 +52,7 @@ final class OuterReferences extends SqlShuttle {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public SqlNode visit(SqlCall call) {
     if (call != ownAggregate && kept.test(call) && !usesOwnColumn(call)) {
       return call;
@@ -93,6 +94,7 @@ final class OuterReferences extends SqlShuttle {
     return call;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isDerivedTable(SqlCall call, SqlSelect select) {
     return Rewriter.expression(call).isA(SqlKind.QUERY)
         && sources(select.getFrom()).anyMatch(source -> source == call);
@@ -104,6 +106,7 @@ final class OuterReferences extends SqlShuttle {
   }
 
   /** Whether a name stands in FROM, where {@code lockstep.nodes} is no column. */
+  @SuppressWarnings("ReferenceEquality")
   private boolean isTable(SqlIdentifier name) {
     return !scopes.isEmpty()
         && sources(scopes.peek().getFrom()).anyMatch(source -> Rewriter.expression(source) == name);

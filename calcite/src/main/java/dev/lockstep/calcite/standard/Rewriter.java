@@ -106,6 +106,7 @@ final class Rewriter {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private SqlNode rewriteOperandsAndCall(SqlCall call)
       throws UntranslatableException, SQLException {
     if (call.getKind() == SqlKind.LATERAL) {

@@ -48,6 +48,7 @@ final class UnqualifiedNames {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void search(SqlNode node, String column) throws UntranslatableException, SQLException {
     if (node == null || node instanceof SqlWith) {
       return;

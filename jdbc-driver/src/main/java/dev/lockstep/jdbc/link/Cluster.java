@@ -425,6 +425,7 @@ public final class Cluster {
    * @param ownFloor the floor of the calling connection's own replica, or null. This floor is left
    *     unchanged, because the connection updates it separately
    */
+  @SuppressWarnings("ReferenceEquality")
   public void applied(long index, AtomicLong ownFloor) {
     raise(appliedIndex, index);
     for (AtomicLong floor : replicaFloors) {

@@ -12,6 +12,7 @@ public final class ConnectionWarnings {
     return first;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public void add(SQLWarning warning) {
     if (first == null) {
       first = warning;

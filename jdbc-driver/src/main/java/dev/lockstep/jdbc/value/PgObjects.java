@@ -16,6 +16,7 @@ public record PgObjects(
   private static final PgObjects BESIDE_DRIVER = in(PgObjects.class.getClassLoader());
 
   /** Returns null if the application lacks the classes. */
+  @SuppressWarnings("ReferenceEquality")
   public static PgObjects find() {
     ClassLoader application = Thread.currentThread().getContextClassLoader();
     PgObjects own = application == PgObjects.class.getClassLoader() ? null : in(application);

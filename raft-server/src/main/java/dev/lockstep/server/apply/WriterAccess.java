@@ -156,6 +156,7 @@ public final class WriterAccess {
    * Whether the SQLite transaction that {@code someUser} opened with {@link #begin} is still open.
    * Thread-safe.
    */
+  @SuppressWarnings("ReferenceEquality")
   public boolean isOpenFor(Object someUser) {
     return user == someUser;
   }
@@ -247,6 +248,7 @@ public final class WriterAccess {
    * Rolls back the open SQLite transaction if {@code someUser} began it and the write connection's
    * lock is free. Thread-safe.
    */
+  @SuppressWarnings("ReferenceEquality")
   public void abandon(Object someUser) {
     if (user != someUser || lock.isHeldByCurrentThread() || !lock.tryLock()) {
       return;

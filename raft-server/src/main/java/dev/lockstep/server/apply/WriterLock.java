@@ -246,6 +246,7 @@ public final class WriterLock {
   }
 
   /** Interrupts {@code work} if it is currently running on the write connection. */
+  @SuppressWarnings("ReferenceEquality")
   public void interrupt(Interruptible work) {
     synchronized (monitor) {
       if (running == work) {

@@ -278,6 +278,7 @@ final class DatabaseConversation implements Conversation {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void answered(Request request) {
     if (request.message() instanceof Ping) {
       return;

@@ -52,6 +52,7 @@ public final class RowidAllocator {
      */
     long metNanos;
 
+    @SuppressWarnings("ReferenceEquality")
     long greatest(Object except) {
       long greatest = proposed;
       for (Map.Entry<Object, Long> each : open.entrySet()) {

@@ -156,6 +156,7 @@ public final class RequestOutcome {
     return false;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isOpen(Object now) {
     return now instanceof Waiting || now instanceof Running || now == STOPPED;
   }
@@ -226,6 +227,7 @@ public final class RequestOutcome {
   }
 
   /** Answers a request that was reserved with {@link #claim}. Only the first call has an effect. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean decide(ServerMessage answer) {
     Object now = state.get();
     while (now == DECIDING || now instanceof Regretted) {
@@ -263,6 +265,7 @@ public final class RequestOutcome {
    * interrupted. If it is too late to abort, for example because the write has been proposed, the
    * request's answer is left to the code that is handling it.
    */
+  @SuppressWarnings("ReferenceEquality")
   public void end(Failure why) {
     while (true) {
       Object now = state.get();
@@ -300,6 +303,7 @@ public final class RequestOutcome {
    * periodically, because a transaction ignores an interrupt that arrives just before its statement
    * starts.
    */
+  @SuppressWarnings("ReferenceEquality")
   public void interruptAgain() {
     if (state.get() instanceof Interrupted interrupted) {
       synchronized (interrupted) {

@@ -112,6 +112,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static DryRun run(
       TransactionContext context,
       ExecuteCommand write,

@@ -396,6 +396,7 @@ final class LongWork implements WriterLock.Interruptible {
    * Whether this transaction is still keeping other writes out of the log with the given barrier.
    * False for null.
    */
+  @SuppressWarnings("ReferenceEquality")
   boolean isInForce(LogHold one) {
     return one != null && one == hold && !one.isClosed();
   }

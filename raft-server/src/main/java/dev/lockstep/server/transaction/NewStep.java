@@ -28,6 +28,7 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
    * Whether a request with this result is recorded in the transaction, to be validated at commit.
    * If not, the result is only sent to the client.
    */
+  @SuppressWarnings("ReferenceEquality")
   boolean counts(CommandResult result, TransactionLimits limits) {
     return result != ValueLimit.EXCEEDED
         && !isStale(result)

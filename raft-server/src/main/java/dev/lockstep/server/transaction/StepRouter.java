@@ -273,6 +273,7 @@ public final class StepRouter {
    *
    * @param rows the rows of a single query, or null if they are unknown
    */
+  @SuppressWarnings("ReferenceEquality")
   public StepOutcome stepSharing(List<StatementCommand> statements, RowLock rows, RowChoice choice)
       throws TransactionLostException, LockWaitException {
     if (rows != null && locks.rows.isReadCommitted() && !steps.definesSchema()) {

@@ -69,6 +69,7 @@ final class Ticket {
     state = to;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void checkUnchanged() {
     if (proposal.command() != command || java.util.Arrays.hashCode(command) != commandHash) {
       throw new SimulationFailure(this + ": the bytes were changed after propose");

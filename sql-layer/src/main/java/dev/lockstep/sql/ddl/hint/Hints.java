@@ -32,8 +32,10 @@ public record Hints(String remainder, StatementTree tree, List<String> warnings)
 
   private static final Pattern DEFINITION = Pattern.compile("(?i)CREATE|ALTER|DROP");
 
-  /** SQLite ignores an unknown pragma. Unlike a query, it has no result set. */
-  /** The text that runs in place of a skipped statement. */
+  /**
+   * The text that runs in place of a skipped statement. SQLite ignores an unknown pragma. Unlike a
+   * query, it has no result set.
+   */
   public static final String NO_EFFECT = "PRAGMA no_effect";
 
   /** The warning for CONCURRENTLY. A leader that builds the index in steps leaves it out. */

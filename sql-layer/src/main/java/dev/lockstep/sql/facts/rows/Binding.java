@@ -176,6 +176,7 @@ final class Binding {
    * Returns the smallest interval containing the values, or null if there are none or any is
    * unknown.
    */
+  @SuppressWarnings("ReferenceEquality")
   private static Interval hull(Set<Object> values) {
     Interval hull = null;
     for (Object value : values) {
@@ -207,6 +208,7 @@ final class Binding {
     return origin instanceof Term.Cell cell ? cells.getOrDefault(cell, NO_CELL) : NO_CELL;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
     if (term instanceof Term.PrefixBound bound) {

@@ -10,6 +10,7 @@ import java.util.Objects;
  */
 record Interval(Object low, boolean lowExcluded, Object high, boolean highExcluded) {
   /** Returns the interval of a single value, or null (all values) if the value is unknown. */
+  @SuppressWarnings("ReferenceEquality")
   static Interval point(Object value) {
     return value == SqliteValues.UNKNOWN ? null : new Interval(value, false, value, false);
   }
@@ -44,6 +45,7 @@ record Interval(Object low, boolean lowExcluded, Object high, boolean highExclud
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public String toString() {
     String upper = high == SqliteValues.UNKNOWN ? "" : String.valueOf(high);
     return isPoint()

@@ -247,6 +247,7 @@ public final class KeyRange {
   }
 
   /** Whether this range has a least rowid and no greatest, as new rows with chosen rowids do. */
+  @SuppressWarnings("ReferenceEquality")
   boolean reachesTableEnd() {
     return limitsRowid() && intervals[0].high() == SqliteValues.UNKNOWN;
   }

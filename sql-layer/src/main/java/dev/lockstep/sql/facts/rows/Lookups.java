@@ -74,6 +74,7 @@ final class Lookups {
    * Narrows the range of a query with a LIMIT so that the range ends at the last row returned.
    * Returns the range unchanged if that row cannot be determined.
    */
+  @SuppressWarnings("ReferenceEquality")
   private KeyRange upToLimit(Scan scan, KeyRange range) throws SQLException {
     Scan.Limit limit = scan.limit;
     Table table = scan.table;
@@ -233,6 +234,7 @@ final class Lookups {
                     : range.fixes(c.axis()));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isKnown(Condition condition, Interval interval) {
     return interval != null
         && (!(condition instanceof Between between)
@@ -245,6 +247,7 @@ final class Lookups {
    * from SQLite's planner, which would otherwise recompile the query for every value once ANALYZE
    * has run.
    */
+  @SuppressWarnings("ReferenceEquality")
   private static void addCondition(
       Table table, int axis, Interval interval, StringBuilder sql, List<Object> arguments) {
     String column = table.expression(axis);

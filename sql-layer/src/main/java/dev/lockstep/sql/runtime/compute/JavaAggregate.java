@@ -40,6 +40,7 @@ public abstract class JavaAggregate extends Function.Window {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   protected final void xStep() throws SQLException {
     if (this == registered) {
       throw NO_HEAP;

@@ -286,6 +286,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @param texts the SQL of the queries
    * @throws SQLException SQLITE_INTERRUPT if the budget aborts the queries
    */
+  @SuppressWarnings("ReferenceEquality")
   public <T, E extends Exception> T within(
       QueryMemory room, List<String> texts, Attempt<T, E> attempt) throws SQLException, E {
     if (room == QueryMemory.UNCOUNTED) {
@@ -392,6 +393,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * each new client, after opening the snapshot.
    */
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void setZone(LongToIntFunction offsets) throws SQLException {
     context.setZone(
         offsets == null || offsets == UNKNOWN_ZONE

@@ -346,6 +346,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void setZone(LongToIntFunction offsets) throws SQLException {
     if (offsets == null || offsets == UNKNOWN_ZONE) {
       context.setZone(offsets);

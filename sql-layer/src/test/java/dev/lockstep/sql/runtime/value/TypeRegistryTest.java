@@ -35,6 +35,7 @@ final class TypeRegistryTest {
 
   @ParameterizedTest
   @MethodSource("types")
+  @SuppressWarnings("ReferenceEquality")
   void typeHasAnOidOfItsOwnUnlessAnExtensionBringsIt(TypeDefinition type) {
     assertThat(type.oid() == 0).isEqualTo(type.extension() != null);
     assertThat(types())

@@ -1,7 +1,5 @@
 package dev.lockstep.testkit.libraries;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -143,8 +141,6 @@ class MyBatisIT extends SqlLibraryContract {
       try (SqlSession session = sessions.openSession(true);
           Cursor<String> names = session.getMapper(People.class).namesOneByOne()) {
         names.forEach(reader);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
     }
 

@@ -116,6 +116,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   }
 
   /** Closes the snapshots of a stopping member, so that their files can be deleted. */
+  @SuppressWarnings("ReferenceEquality")
   static void endAll(LocalSnapshotStorage storage) {
     for (ServedSnapshot given : OPEN.values()) {
       if (given.storage == storage) {
