@@ -37,7 +37,9 @@ if [ -z "$own_nodes" ] && [ -z "$url" ]; then
   start_cluster "$data"
 fi
 addresses=""
-run=("$java" -cp "examples/$name/target/classes:examples/$name/target/lib/*" "$main")
+# The options silence warnings about the native code of SQLite and the queues of SOFAJRaft.
+run=("$java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+  -cp "examples/$name/target/classes:examples/$name/target/lib/*" "$main")
 case $name in
   failover | jobs | outbox) "${run[@]}" "$data" ;;
   spring-boot)

@@ -187,7 +187,6 @@ final class SqlErrorsTest {
         .isEqualTo(SqlFailure.Kind.FAULT);
   }
 
-  /** A new code of a new SQLite must be thought about, not fall through. */
   /** In these words sqlite-jdbc tells that a value does not fit Java's heap. */
   @Test
   void missingMemoryIsTheNodes() {

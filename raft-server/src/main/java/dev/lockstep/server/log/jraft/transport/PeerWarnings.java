@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,17 +23,18 @@ final class PeerWarnings {
 
   /**
    * What the JDK reports, with no exception class of its own, if the peer closes during a TLS
-   * handshake, as it does after a timeout. A peer that has no keys yet sends its two-byte closing
-   * alert unencrypted, and the JDK tries to decrypt it.
+   * handshake, as it does after a timeout. A peer that has no keys yet sends its closing alert
+   * unencrypted.
    */
-  private static final String ABANDONED_HANDSHAKE = "AEAD cipher fragment (2)";
+  private static final Pattern ABANDONED_HANDSHAKE =
+      Pattern.compile("plaintext alert.*(close_notify|user_canceled)");
 
   private PeerWarnings() {}
 
   /** Whether the connection has merely ended, which needs no warning. */
   static boolean isDisconnect(Throwable cause) {
     if (cause instanceof SSLException) {
-      return String.valueOf(cause.getMessage()).contains(ABANDONED_HANDSHAKE);
+      return ABANDONED_HANDSHAKE.matcher(String.valueOf(cause.getCause())).find();
     }
     return cause instanceof IOException && !(cause instanceof PeerProtocolException);
   }
