@@ -15,6 +15,11 @@
   <name>Lockstep: Kafka Connect source</name>
   <description>Writes change feeds to Kafka, exactly once and in Debezium's format.</description>
 
+  <properties>
+    <!-- It runs in the Java of the Kafka Connect workers. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

@@ -15,6 +15,11 @@
   <name>Lockstep: Flyway plug-in</name>
   <description>Flyway on Lockstep.</description>
 
+  <properties>
+    <!-- Flyway's command line brings its own Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.flywaydb</groupId>

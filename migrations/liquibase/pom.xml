@@ -15,6 +15,11 @@
   <name>Lockstep: Liquibase extension</name>
   <description>Liquibase on Lockstep.</description>
 
+  <properties>
+    <!-- Liquibase's command line brings its own Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.liquibase</groupId>

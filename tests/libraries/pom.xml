@@ -21,7 +21,7 @@
     <enforcer.skip>true</enforcer.skip>
 
     <axon.version>4.13.3</axon.version>
-    <camel.version>4.24.0</camel.version>
+    <camel.version>4.22.3</camel.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <flowable.version>8.0.0</flowable.version>
     <jobrunr.version>9.1.1</jobrunr.version>

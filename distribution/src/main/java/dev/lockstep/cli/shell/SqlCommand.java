@@ -159,15 +159,7 @@ public final class SqlCommand implements Callable<Integer> {
   /** Whether both standard input and standard output are a terminal. */
   private static boolean isTyped() {
     Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      // From Java 22 on, a Console may exist without a terminal, so ask isTerminal().
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
+    return console != null && console.isTerminal();
   }
 
   private int runAll(Shell shell) throws SQLException, IOException {

@@ -34,6 +34,7 @@ final class ConnectionProxy implements InvocationHandler {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public Object invoke(Object proxy, Method method, Object[] arguments) throws SQLException {
     switch (method.getName() + "/" + method.getParameterCount()) {
       case "commit/0" -> session.commit();
@@ -67,6 +68,7 @@ final class ConnectionProxy implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Object invoke(Object proxy, Method method, Object[] arguments) throws SQLException {
       if (method.getName().startsWith("execute")) {
         return execute(method, arguments);
