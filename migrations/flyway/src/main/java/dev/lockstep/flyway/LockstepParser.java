@@ -30,7 +30,7 @@ final class LockstepParser extends SQLiteParser {
 
   /** Matches SQLite's {@code [owner's name]}, but no array or subscript with a string. */
   private static final Pattern BRACKETED_NAME =
-      Pattern.compile("\\[(?![Ee]')\\p{L}(?:\\b'|[\\p{L}\\w ;-])*]");
+      Pattern.compile("(?U)\\[(?![Ee]')\\p{L}(?:\\b'|[\\p{L}\\w ;-])*]");
 
   private static final int LOOKAHEAD_CHARS = 128;
 

@@ -3,6 +3,7 @@ package dev.lockstep.flyway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -47,6 +48,21 @@ final class FlywayCommandsIT {
     assertThat(strings("SELECT typeof(installed_on) FROM flyway_schema_history"))
         .containsOnly("text");
     assertThat(strings("SELECT note FROM \"odd \"\"name\"\"\"")).containsExactly("staff");
+  }
+
+  @Test
+  void apostropheInABracketedNameOpensNoString(@TempDir Path scripts) throws Exception {
+    Files.writeString(
+        scripts.resolve("V1__names.sql"),
+        "CREATE TABLE t ([José's] TEXT);\nINSERT INTO t VALUES ('a;b');\n");
+
+    Flyway.configure()
+        .configuration(flyway().getConfiguration())
+        .locations("filesystem:" + scripts)
+        .load()
+        .migrate();
+
+    assertThat(strings("SELECT [José's] FROM t")).containsExactly("a;b");
   }
 
   @Test

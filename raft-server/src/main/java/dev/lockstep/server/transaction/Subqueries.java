@@ -3,6 +3,8 @@ package dev.lockstep.server.transaction;
 import com.google.common.collect.Iterables;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.inverted.Candidates;
+import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,10 +12,9 @@ import java.util.regex.Pattern;
 /** Tells from SQL texts whether they query tables. A false match is always on the safe side. */
 final class Subqueries {
   private static final Pattern FROM_TABLE =
-      Pattern.compile("(?i)(?<!\\bDELETE )\\bFROM\\b\\s*+[^(]");
+      Pattern.compile("(?iU)(?<!\\bDELETE )\\bFROM\\b\\s*+[^(]");
   private static final Pattern LIMIT = Pattern.compile("(?i)\\bLIMIT\\b");
   private static final Pattern INSERT = Pattern.compile("(?i)\\bINTO\\b");
-  private static final Pattern WHERE = Pattern.compile("(?i)\\bWHERE\\b");
 
   private Subqueries() {}
 
@@ -28,11 +29,26 @@ final class Subqueries {
       String sql = Candidates.without(write.statements().get(i).call().sql());
       // The WHERE clause of an UPDATE or DELETE only picks rows.
       boolean isSearch = write.ranges().get(i).parts() == null && !INSERT.matcher(sql).find();
-      if (areIn(isSearch ? WHERE.split(sql, 2)[0] : sql)) {
+      if (areIn(isSearch ? beforeWhere(sql) : sql)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Cuts off the statement's own WHERE clause, but not one in parentheses. */
+  static String beforeWhere(String sql) {
+    int depth = 0;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      if (token.isSymbol(sql, '(')) {
+        depth++;
+      } else if (token.isSymbol(sql, ')')) {
+        depth--;
+      } else if (depth == 0 && token.isWord(sql, "WHERE")) {
+        return sql.substring(0, token.start());
+      }
+    }
+    return sql;
   }
 
   /** Whether other rows may decide which rows the statements change or lock. */

@@ -19,7 +19,7 @@ public final class UnknownTypes {
 
   /** Names whose columns keep SQLite's affinity, since they are meant for numbers or arrays. */
   private static final Pattern KEPT =
-      Pattern.compile("(?s)OID|YEAR|(NUM|DEC).*|.*(SERIAL|MONEY|INT(EGER|\\d*)\\b|\\[|ARRAY).*");
+      Pattern.compile("(?sU)OID|YEAR|(NUM|DEC).*|.*(SERIAL|MONEY|INT(EGER|\\d*)\\b|\\[|ARRAY).*");
 
   private static final String STANDARD =
       "BIGINT BIGSERIAL BLOB BOOLEAN DATE DATETIME DECIMAL DOUBLE FLOAT INTEGER NUMERIC REAL SERIAL"
