@@ -18,7 +18,7 @@
     <!-- Only -Pall builds this module, so none of its tests has run before, whatever its tags. -->
     <slow-only.groups>any() | none()</slow-only.groups>
     <enforcer.skip>${skipTests}</enforcer.skip>
-    <debezium.version>3.6.0.Final</debezium.version>
+    <debezium.version>3.3.1.Final</debezium.version>
   </properties>
 
   <dependencies>

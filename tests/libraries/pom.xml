@@ -26,6 +26,8 @@
     <flowable.version>8.0.0</flowable.version>
     <jobrunr.version>9.1.1</jobrunr.version>
     <logback.version>1.6.8</logback.version>
+    <!-- Flowable calls a method that MyBatis 3.6 has changed. -->
+    <mybatis.version>3.5.19</mybatis.version>
     <shedlock.version>7.12.0</shedlock.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
