@@ -1,7 +1,8 @@
 // Kysely, with its migrator and introspection.
 import assert from "node:assert/strict";
 import { LibsqlDialect } from "@libsql/kysely-libsql";
-import { Kysely, Migrator, sql } from "kysely";
+import { Kysely, sql } from "kysely";
+import { Migrator } from "kysely/migration";
 
 const config = { url: process.env.WEB_URL, authToken: process.env.WEB_TOKEN };
 const db = new Kysely({ dialect: new LibsqlDialect(config) });
