@@ -1,6 +1,9 @@
 package dev.lockstep.testkit;
 
 import java.io.IOException;
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
@@ -11,11 +14,6 @@ import java.util.function.Consumer;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
  * A Java agent that plants two faults which no guard knows. A node's process ends when SQLite calls
@@ -23,7 +21,7 @@ import org.objectweb.asm.Opcodes;
  * contains {@code fatal_to_compile}. Lockstep's own calls of that function stay harmless.
  */
 public final class FatalSqlAgent implements ClassFileTransformer {
-  private static final String SELF = "dev/lockstep/testkit/FatalSqlAgent";
+  private static final ClassDesc SELF = ClassDesc.of(FatalSqlAgent.class.getName());
   private static final String TEXT = "Ljava/lang/String;";
 
   private FatalSqlAgent() {}
@@ -66,14 +64,16 @@ public final class FatalSqlAgent implements ClassFileTransformer {
           bytes,
           "call",
           "()",
-          code -> {
-            code.visitVarInsn(Opcodes.ALOAD, 0);
-            code.visitInsn(Opcodes.ICONST_0);
-            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, name, "value_text", "(I)" + TEXT, false);
-          });
+          code ->
+              code.aload(0)
+                  .iconst_0()
+                  .invokevirtual(
+                      ClassDesc.ofInternalName(name),
+                      "value_text",
+                      MethodTypeDesc.ofDescriptor("(I)" + TEXT)));
     }
     return "org/sqlite/core/NativeDB".equals(name)
-        ? plant(bytes, "prepare", "(" + TEXT + ")", code -> code.visitVarInsn(Opcodes.ALOAD, 1))
+        ? plant(bytes, "prepare", "(" + TEXT + ")", code -> code.aload(1))
         : null;
   }
 
@@ -83,22 +83,9 @@ public final class FatalSqlAgent implements ClassFileTransformer {
    * @param argument writes the code that loads the text for that call
    */
   private static byte[] plant(
-      byte[] bytes, String method, String parameters, Consumer<MethodVisitor> argument) {
-    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    ClassVisitor planter =
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
-            if (name.equals(method) && descriptor.startsWith(parameters)) {
-              argument.accept(code);
-              code.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, method, "(" + TEXT + ")V", false);
-            }
-            return code;
-          }
-        };
-    new ClassReader(bytes).accept(planter, 0);
-    return writer.toByteArray();
+      byte[] bytes, String method, String parameters, Consumer<CodeBuilder> argument) {
+    MethodTypeDesc takesText = MethodTypeDesc.ofDescriptor("(" + TEXT + ")V");
+    return new Prologue(argument.andThen(code -> code.invokestatic(SELF, method, takesText)))
+        .plant(bytes, method, parameters);
   }
 }

@@ -1,6 +1,10 @@
 package dev.lockstep.testkit.soak;
 
+import dev.lockstep.testkit.Prologue;
 import java.io.IOException;
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
@@ -9,13 +13,6 @@ import java.security.ProtectionDomain;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * A Java agent that keeps a node from replacing a damaged snapshot while a file exists. Otherwise
@@ -57,35 +54,12 @@ public final class SnapshotDelayAgent implements ClassFileTransformer {
     if (!"dev/lockstep/server/log/jraft/internals/ApplyThread".equals(name)) {
       return null;
     }
-    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    ClassVisitor planter =
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String method, String descriptor, String signature, String[] thrown) {
-            MethodVisitor code = super.visitMethod(access, method, descriptor, signature, thrown);
-            if (method.equals("saveSnapshot")) {
-              returnIfDelayed(code);
-            }
-            return code;
-          }
-        };
-    new ClassReader(bytes).accept(planter, 0);
-    return writer.toByteArray();
+    return new Prologue(SnapshotDelayAgent::returnIfDelayed).plant(bytes, "saveSnapshot", "(");
   }
 
-  private static void returnIfDelayed(MethodVisitor code) {
-    Label undelayed = new Label();
-    code.visitMethodInsn(
-        Opcodes.INVOKESTATIC,
-        Type.getInternalName(SnapshotDelayAgent.class),
-        "delays",
-        "()Z",
-        false);
-    code.visitJumpInsn(Opcodes.IFEQ, undelayed);
-    code.visitInsn(Opcodes.ICONST_0);
-    code.visitInsn(Opcodes.IRETURN);
-    code.visitLabel(undelayed);
-    code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+  private static void returnIfDelayed(CodeBuilder code) {
+    ClassDesc self = ClassDesc.of(SnapshotDelayAgent.class.getName());
+    code.invokestatic(self, "delays", MethodTypeDesc.ofDescriptor("()Z"))
+        .ifThen(delayed -> delayed.iconst_0().ireturn());
   }
 }
