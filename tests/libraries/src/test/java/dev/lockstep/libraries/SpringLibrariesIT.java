@@ -162,10 +162,9 @@ final class SpringLibrariesIT {
         LOCKSTEP.killLeader();
       }
     }
-    assertThatThrownBy(
-            () ->
-                operator.start(
-                    job, new JobParametersBuilder().addString("month", "05").toJobParameters()))
+    assertThatThrownBy(() ->
+            operator.start(
+                job, new JobParametersBuilder().addString("month", "05").toJobParameters()))
         .isInstanceOf(JobInstanceAlreadyCompleteException.class);
     assertThat(Effects.of("batch")).containsExactly("batch 05", "batch 06");
   }
@@ -220,11 +219,10 @@ final class SpringLibrariesIT {
     poller.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
 
     List<Object> polled =
-        poller.execute(
-            slow ->
-                List.of(
-                    store.pollMessageFromGroup("mail").getPayload(),
-                    poller.execute(other -> store.pollMessageFromGroup("mail").getPayload())));
+        poller.execute(slow ->
+            List.of(
+                store.pollMessageFromGroup("mail").getPayload(),
+                poller.execute(other -> store.pollMessageFromGroup("mail").getPayload())));
 
     assertThat(polled).containsExactly("first", "second");
     assertThat(store.messageGroupSize("mail")).isZero();

@@ -151,15 +151,13 @@ final class KafkaExactlyOnceIT {
         .dontCatchUncaughtExceptions()
         .pollInSameThread()
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              worker.supervise();
-              for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
-                receive(record);
-              }
-              return orders.size() >= expectedOrders.size()
-                  && events.size() >= expectedEvents.size();
-            });
+        .until(() -> {
+          worker.supervise();
+          for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
+            receive(record);
+          }
+          return orders.size() >= expectedOrders.size() && events.size() >= expectedEvents.size();
+        });
     assertThat(orders).isEqualTo(expectedOrders);
     assertThat(events).isEqualTo(expectedEvents);
   }
