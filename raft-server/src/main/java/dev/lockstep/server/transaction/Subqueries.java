@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Tells from SQL texts whether they query tables. A false match is always on the safe side. */
+/**
+ * Tells from SQL texts whether they query tables. A false match is on the safe side. A table after
+ * {@code FROM (} is missed: see KNOWN-ISSUES.md.
+ */
 final class Subqueries {
   private static final Pattern FROM_TABLE =
       Pattern.compile("(?iU)(?<!\\bDELETE )\\bFROM\\b\\s*+[^(]");

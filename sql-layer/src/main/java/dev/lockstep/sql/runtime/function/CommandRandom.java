@@ -76,10 +76,7 @@ final class CommandRandom {
     return ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getLong();
   }
 
-  /**
-   * Generates the next random bytes, always in whole blocks: up to Java 17.0.5, AES-CTR mishandles
-   * partial blocks on some processors (JDK-8292158).
-   */
+  /** Generates the next random bytes, always in whole blocks. */
   private void draw(byte[] target, int offset, int length) {
     try {
       if (!atStatement) {
