@@ -61,8 +61,8 @@ public final class Catalog {
   public Catalog(Connection connection, ClientOptions options, Schema.Source source)
       throws SQLException {
     this.connection = connection;
-    this.options = options;
     this.standard = SqlMode.isStandard(connection);
+    this.options = standard ? options : ClientOptions.of(ClientDialect.LOCKSTEP);
     this.source = source;
     this.samples = new TableSamples(connection);
     refresh();

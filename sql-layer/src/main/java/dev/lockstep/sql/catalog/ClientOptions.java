@@ -32,6 +32,21 @@ public record ClientOptions(
     return new ClientOptions(dialect, SearchPath.PUBLIC, false, false);
   }
 
+  /** The options of a session that has only {@code public} on its search path. */
+  public static final ClientOptions DEFAULT =
+      new ClientOptions(ClientDialect.POSTGRESQL, SearchPath.PUBLIC, true, true, true, null);
+
+  /**
+   * Returns the options of a session, in a database of either kind.
+   *
+   * @param searchPath the value of the setting, or null if the session has not set it
+   * @param user the name for which {@code $user} stands
+   */
+  public static ClientOptions of(String searchPath, String user) {
+    return DEFAULT.with(
+        SearchPath.parse(searchPath == null ? SearchPath.DEFAULT : searchPath, user));
+  }
+
   /** Returns a text that no other options have. */
   public String key() {
     return Stream.concat(

@@ -38,6 +38,10 @@ public final class StatementCompiler {
   /** Whether the connection has the system tables. */
   private boolean hasSystem;
 
+  public StatementCompiler(Connection connection) throws SQLException {
+    this(connection, ClientOptions.DEFAULT);
+  }
+
   public StatementCompiler(Connection connection, ClientDialect dialect) throws SQLException {
     this(connection, ClientOptions.of(dialect));
   }
