@@ -54,6 +54,12 @@ public final class LocalCluster implements AutoCloseable {
     return start(directory, nodeCount, config -> config);
   }
 
+  /** Like {@link #start(Path, int)}, but founds the database in SQLite's kind. */
+  public static LocalCluster startInSqliteMode(Path directory, int nodeCount)
+      throws IOException, NodeStartException {
+    return start(directory, nodeCount, config -> config.withStandardMode(false));
+  }
+
   /**
    * Starts the nodes n1, n2 and so on.
    *

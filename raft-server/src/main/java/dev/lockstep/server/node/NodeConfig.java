@@ -43,8 +43,8 @@ import java.util.regex.Pattern;
  *     address
  * @param readLease whether a leader with a valid lease serves linearizable reads without contacting
  *     followers
- * @param standardMode whether a database without tables is switched to the standard SQL mode
- * @param collation the name of the default collation that it gets with that switch
+ * @param standardMode whether a new database is of PostgreSQL's kind, and not of SQLite's
+ * @param collation the name of a new database's default collation
  */
 public record NodeConfig(
     String cluster,
@@ -113,88 +113,6 @@ public record NodeConfig(
     }
   }
 
-  /** Creates a configuration for a database whose texts sort by code point. */
-  public NodeConfig(
-      String cluster,
-      String node,
-      List<Member> members,
-      Origin origin,
-      Path dataDirectory,
-      String database,
-      String bindHost,
-      int electionTimeoutMillis,
-      SnapshotRules snapshots,
-      NodeLimits limits,
-      CheckOptions checks,
-      TransactionOptions transactions,
-      NodeSecurity security,
-      ArchiveOptions archive,
-      int formatMax,
-      String nodeBind,
-      boolean readLease,
-      boolean standardMode) {
-    this(
-        cluster,
-        node,
-        members,
-        origin,
-        dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        security,
-        archive,
-        formatMax,
-        nodeBind,
-        readLease,
-        standardMode,
-        DEFAULT_COLLATION);
-  }
-
-  /** Creates a configuration that leaves the SQL mode as it is. */
-  public NodeConfig(
-      String cluster,
-      String node,
-      List<Member> members,
-      Origin origin,
-      Path dataDirectory,
-      String database,
-      String bindHost,
-      int electionTimeoutMillis,
-      SnapshotRules snapshots,
-      NodeLimits limits,
-      CheckOptions checks,
-      TransactionOptions transactions,
-      NodeSecurity security,
-      ArchiveOptions archive,
-      int formatMax,
-      String nodeBind,
-      boolean readLease) {
-    this(
-        cluster,
-        node,
-        members,
-        origin,
-        dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        security,
-        archive,
-        formatMax,
-        nodeBind,
-        readLease,
-        false);
-  }
-
   /** Creates a configuration with default settings. */
   public NodeConfig(String cluster, String node, List<Member> members, Path dataDirectory) {
     this(
@@ -214,7 +132,9 @@ public record NodeConfig(
         ArchiveOptions.NONE,
         Command.FORMAT_VERSION,
         "",
-        true);
+        true,
+        true,
+        DEFAULT_COLLATION);
   }
 
   public NodeConfig withOrigin(Origin newOrigin) {
@@ -277,7 +197,7 @@ public record NodeConfig(
     return changed(copy -> copy.standardMode = newStandardMode);
   }
 
-  /** Call this after {@link #withStandardMode}, which any collation but {@code C} needs. */
+  /** Any collation but {@code C} needs the standard mode. */
   public NodeConfig withCollation(String newCollation) {
     return changed(copy -> copy.collation = newCollation);
   }

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ public final class LockstepExtension
   private final Map<String, List<Schema>> otherDatabases = new LinkedHashMap<>();
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
-  private boolean standardMode;
+  private boolean standardMode = true;
   private String urlProperties = "";
   private UnaryOperator<NodeConfig> settings = UnaryOperator.identity();
 
@@ -117,7 +116,13 @@ public final class LockstepExtension
     return this;
   }
 
-  /** Switches the database to the standard SQL mode before the test schema is created. */
+  /** Founds the databases in SQLite's kind, so that they speak SQLite's SQL. */
+  public LockstepExtension inSqliteMode() {
+    standardMode = false;
+    return this;
+  }
+
+  /** Founds the databases in PostgreSQL's kind, which is the default. */
   public LockstepExtension inStandardMode() {
     standardMode = true;
     return this;
@@ -223,12 +228,11 @@ public final class LockstepExtension
     }
     try {
       directory = Files.createTempDirectory("lockstep-test-");
-      cluster = LocalCluster.start(directory, nodeCount, settings);
+      cluster =
+          LocalCluster.start(
+              directory, nodeCount, node -> settings.apply(node).withStandardMode(standardMode));
       cluster.awaitLeader(TIMEOUT);
       dataSource = dataSourceAt(jdbcUrl());
-      if (standardMode) {
-        DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
-      }
       for (String database : otherDatabases.keySet()) {
         cluster.createDatabase(database);
       }
@@ -252,7 +256,6 @@ public final class LockstepExtension
         .filter(node -> !running.contains(node))
         .forEach(this::start);
     if (!keepsData) {
-      // The reset speaks Lockstep's own dialect.
       DatabaseReset.run(dataSourceAt(cluster.jdbcUrl()));
       for (String database : otherDatabases.keySet()) {
         DatabaseReset.run(dataSourceAt(cluster.jdbcUrlOf(database)));

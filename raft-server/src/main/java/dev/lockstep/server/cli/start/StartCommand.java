@@ -2,7 +2,6 @@ package dev.lockstep.server.cli.start;
 
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
-import dev.lockstep.server.cli.common.Settings;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.metrics.Measurements;
@@ -45,7 +44,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  One node, to try things with:",
       "    lockstep start --cluster demo --node n1 --members n1=127.0.0.1:7410:7400 \\",
-      "      --data data/n1 --sql-mode standard",
+      "      --data data/n1",
       "  With a file that 'lockstep init' has written, or that 'lockstep settings' has printed:",
       "    lockstep start --config /etc/lockstep/lockstep.properties",
       "",
@@ -57,7 +56,6 @@ public final class StartCommand implements Callable<Integer> {
 
   public static final String NAME = "start";
 
-  private static final String SQL_MODE = "--sql-mode";
   private static final int MIB_SHIFT = 20;
 
   @Spec private CommandSpec spec;
@@ -91,9 +89,9 @@ public final class StartCommand implements Callable<Integer> {
   private Path dataMount;
 
   @Option(
-      names = SQL_MODE,
-      defaultValue = "sqlite",
-      paramLabel = "sqlite|standard",
+      names = "--sql-mode",
+      defaultValue = "standard",
+      paramLabel = "standard|sqlite",
       description =
           "SQL mode of a new database: sqlite or standard. The same on all nodes. Default:"
               + " ${DEFAULT-VALUE}.")
@@ -228,9 +226,6 @@ public final class StartCommand implements Callable<Integer> {
       monitor.serve(running);
       if (createsDatabase) {
         EarlierClusterWarning.start(node, running);
-        if (!isSqlModeGiven()) {
-          warnOfDefaultSqlMode(node);
-        }
       }
     } catch (NodeStartException e) {
       openWebPort.ifPresent(WebProvider.OpenPort::close);
@@ -268,22 +263,6 @@ public final class StartCommand implements Callable<Integer> {
     if (dataMount != null) {
       Volumes.requireMounted(dataMount);
     }
-  }
-
-  private boolean isSqlModeGiven() {
-    return spec.commandLine().getParseResult().hasMatchedOption(SQL_MODE)
-        || (spec.defaultValueProvider() instanceof Settings settings
-            && settings.value(SQL_MODE).isPresent());
-  }
-
-  private static void warnOfDefaultSqlMode(NodeConfig node) {
-    LoggerFactory.getLogger(StartCommand.class)
-        .warn(
-            "the new database {} is in SQLite's SQL mode, where decimals are inexact and SERIAL"
-                + " generates no keys. For the standard mode of 'lockstep dev', restart all nodes"
-                + " with --sql-mode standard before you create tables. --sql-mode sqlite avoids"
-                + " this warning",
-            node.database());
   }
 
   /**

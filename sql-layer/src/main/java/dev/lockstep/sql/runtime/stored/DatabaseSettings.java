@@ -35,6 +35,14 @@ public record DatabaseSettings(Map<String, String> values) {
    */
   public static final String REPLACE_COPIES_AFTER = "replace_copies_after";
 
+  public static final String DEFAULT_ISOLATION = "default_transaction_isolation";
+  public static final String READ_COMMITTED = "read committed";
+  public static final String SERIALIZABLE = "serializable";
+
+  public static final String TIMESTAMPS = "timestamps";
+  public static final String LOCAL = "local";
+  public static final String UTC = "utc";
+
   private static final Duration REPLACE_COPIES_OF_NEW_CLUSTER = Duration.ofMinutes(10);
   private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,8}) ?(s|min|h|d)?");
   private static final Map<String, Integer> SECONDS_OF_UNIT =
@@ -81,6 +89,24 @@ public record DatabaseSettings(Map<String, String> values) {
 
   public boolean standardMode() {
     return STANDARD.equals(values.get(SQL_MODE));
+  }
+
+  /** Returns the isolation level of a client that names none, as PostgreSQL spells it. */
+  public String defaultIsolation() {
+    return values.getOrDefault(DEFAULT_ISOLATION, SERIALIZABLE);
+  }
+
+  /**
+   * Whether columns of type TIMESTAMP may hold instants in UTC, where clients expect local times.
+   */
+  public boolean hasUtcTimestamps() {
+    return standardMode() && !LOCAL.equals(values.get(TIMESTAMPS));
+  }
+
+  /** Returns the effective values of the settings that a client acts on. */
+  public Map<String, String> forClients() {
+    return Map.of(
+        DEFAULT_ISOLATION, defaultIsolation(), TIMESTAMPS, hasUtcTimestamps() ? UTC : LOCAL);
   }
 
   /** Returns how long a node may be silent before its copies are replaced; empty for ever. */
