@@ -13,7 +13,7 @@ public record Frame(int requestId, Message message) {
   public static final int HEADER_BYTES = 5;
 
   /** The newest version of the protocol that this code speaks. */
-  public static final int VERSION = 6;
+  public static final int VERSION = 7;
 
   /** The oldest protocol version that this code supports. */
   public static final int OLDEST_VERSION = 1;

@@ -3,6 +3,8 @@ package dev.lockstep.protocol;
 import dev.lockstep.protocol.scram.ScramClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A message from a node. The responses that a driver needs stand here. The other messages are
@@ -85,6 +87,8 @@ public sealed interface ServerMessage extends Message
    * @param proof the server signature for {@link ScramClient}; empty without a login
    * @param standardMode whether the database is in the standard SQL mode; false before version 3
    * @param history the database's history; null before version 5, or if the node names none
+   * @param settings the values of the database's settings {@link #DEFAULT_ISOLATION} and {@link
+   *     #TIMESTAMPS}; empty in version 6
    */
   record Welcome(
       int version,
@@ -97,10 +101,48 @@ public sealed interface ServerMessage extends Message
       Topology topology,
       String proof,
       boolean standardMode,
-      History history)
+      History history,
+      Map<String, String> settings)
       implements ServerMessage {
+    /** The setting with the {@link Isolation#sqlName} of the level that sessions begin with. */
+    public static final String DEFAULT_ISOLATION = "default_transaction_isolation";
+
+    /** The setting that says what timestamp columns hold: {@code local} times, or {@code utc}. */
+    public static final String TIMESTAMPS = "timestamps";
+
+    private static final int SETTINGS_VERSION = 7;
+
     public Welcome {
       history = version >= History.VERSION ? history : null;
+      settings = version >= SETTINGS_VERSION ? Map.copyOf(settings) : Map.of();
+    }
+
+    /** Creates a response that names no settings. */
+    public Welcome(
+        int version,
+        String nodeId,
+        String clusterId,
+        String productVersion,
+        String sqliteVersion,
+        long connection,
+        long cancelKey,
+        Topology topology,
+        String proof,
+        boolean standardMode,
+        History history) {
+      this(
+          version,
+          nodeId,
+          clusterId,
+          productVersion,
+          sqliteVersion,
+          connection,
+          cancelKey,
+          topology,
+          proof,
+          standardMode,
+          history,
+          Map.of());
     }
 
     /** Creates a response that names no history. */
@@ -168,6 +210,9 @@ public sealed interface ServerMessage extends Message
       out.writeLong(cancelKey);
       topology.encode(out);
       out.writeString(proof);
+      if (version >= SETTINGS_VERSION) {
+        Properties.encode(out, new TreeMap<>(settings));
+      }
       if (standardMode || history != null) {
         out.writeBoolean(standardMode);
       }
@@ -178,18 +223,31 @@ public sealed interface ServerMessage extends Message
 
     static Welcome decode(WireReader in) {
       int version = in.readNonNegativeInt(Frame.VERSION_MAX, "protocol version");
+      String nodeId = in.readString(Limits.NAME_BYTES_MAX, "bytes of a node id");
+      String clusterId = in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster id");
+      String productVersion = in.readString(Limits.NAME_BYTES_MAX, "bytes of a version");
+      String sqliteVersion = in.readString(Limits.NAME_BYTES_MAX, "bytes of a version");
+      long connection = in.readLong();
+      long cancelKey = in.readLong();
+      Topology topology = Topology.decode(in);
+      String proof = in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof");
+      Map<String, String> settings = version >= SETTINGS_VERSION ? Properties.decode(in) : Map.of();
+      boolean standardMode = decodeStandardMode(in);
+      History history =
+          version >= History.VERSION && in.remaining() > 0 ? History.decode(in) : null;
       return new Welcome(
           version,
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a node id"),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a cluster id"),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a version"),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a version"),
-          in.readLong(),
-          in.readLong(),
-          Topology.decode(in),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof"),
-          decodeStandardMode(in),
-          version >= History.VERSION && in.remaining() > 0 ? History.decode(in) : null);
+          nodeId,
+          clusterId,
+          productVersion,
+          sqliteVersion,
+          connection,
+          cancelKey,
+          topology,
+          proof,
+          standardMode,
+          history,
+          settings);
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.Advisory;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionSettings;
@@ -13,9 +12,7 @@ import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
-import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -28,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a client's greeting means for its statements: its dialect, the first state of its session,
- * and which errors it retries. Thread-safe.
+ * What a client's greeting means for its statements: the first state of its session. The kind of
+ * the database alone decides the SQL, whatever the greeting says. Thread-safe.
  */
 public final class ClientTraits {
 
@@ -40,15 +37,17 @@ public final class ClientTraits {
   private record Resolved(SessionSettings changed, SessionContext session) {}
 
   /** The analyzer for one value of the search path, which is null if the session has the first. */
-  private record Translating(String searchPath, boolean isInUpgrade, StatementAnalyzer analyzer) {}
+  private record Translating(String searchPath, StatementAnalyzer analyzer) {}
 
   private final ServedDatabase database;
-  private final ClientDialect dialect;
 
   /** The settings that no client can override. */
   private final SessionSettings ofTheNode;
 
   private final SessionContext first;
+
+  /** The zone of SQLite's modifier {@code localtime}; null for UTC. */
+  private final ZoneOffsets localtime;
 
   /** Most requests have the settings of the one before. */
   private volatile Resolved latest;
@@ -67,7 +66,6 @@ public final class ClientTraits {
   public ClientTraits(ServedDatabase database, Hello hello, Caller caller) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
     this.database = database;
-    this.dialect = dialectOf(hello);
     this.ofTheNode =
         SessionSettings.of(
             Map.of(
@@ -75,10 +73,12 @@ public final class ClientTraits {
                 caller.kind() == Caller.Kind.ANYBODY ? ANONYMOUS : caller.user(),
                 SettingFunction.VERSION,
                 database.options().productVersion()));
+    this.localtime = text == null ? null : ZoneOffsets.parse(text);
+    SessionSettings settings = SessionSettings.ofProperties(hello.properties()).with(ofTheNode);
+    // A session that names no zone is in UTC.
     this.first =
         new SessionContext(
-            text == null ? null : ZoneOffsets.parse(text),
-            SessionSettings.ofProperties(hello.properties()).with(ofTheNode));
+            settings.get(SessionSettings.TIME_ZONE) == null ? null : localtime, settings);
     this.latest = new Resolved(SessionSettings.NONE, first);
     this.resends = hello.versionMax() >= SqlModes.VERSION;
     this.handlesDeadlocks = hello.versionMax() >= Advisory.DEADLOCK_VERSION;
@@ -90,30 +90,14 @@ public final class ClientTraits {
   }
 
   /** Returns what decides the translation of a session's texts. */
-  private ClientOptions optionsOf(SessionSettings session) {
-    boolean realSchemas = "on".equals(session.get(SessionSettings.REAL_SCHEMAS));
-    String path = session.get(SessionSettings.SEARCH_PATH);
-    return new ClientOptions(
-            dialect,
-            realSchemas || path != null
-                ? SearchPath.parse(
-                    Objects.requireNonNullElse(path, SearchPath.DEFAULT),
-                    realSchemas ? session.get(SettingFunction.USER) : null)
-                : SearchPath.PUBLIC,
-            realSchemas,
-            "on".equals(session.get(SessionSettings.NUMERIC_OIDS)))
-        .withLiteralFloats("on".equals(session.get(SessionSettings.LITERAL_FLOATS)));
+  private static ClientOptions optionsOf(SessionSettings session) {
+    return ClientOptions.of(
+        session.get(SessionSettings.SEARCH_PATH), session.get(SettingFunction.USER));
   }
 
-  private static ClientDialect dialectOf(Hello hello) {
-    SessionSettings first = SessionSettings.ofProperties(hello.properties());
-    return ClientDialect.of(
-        Dialects.isPostgresql(hello.properties()),
-        "on".equals(first.get(SessionSettings.LONG_QUOTIENTS)));
-  }
-
-  public ClientDialect dialect() {
-    return dialect;
+  /** Asks each time, because the database may be switched while the connection is open. */
+  private boolean isPostgresql() {
+    return database.replica().settings().standardMode();
   }
 
   /** Only definitions depend on the time zone, so all zones share the translations of the rest. */
@@ -122,9 +106,8 @@ public final class ClientTraits {
     String name = session.settings().get(SessionSettings.TIME_ZONE);
     if (session.zone() != null
         && name != null
-        && dialect.isPostgresql()
-        && execute.calls().stream().anyMatch(call -> mayDefine(call.sql()))
-        && database.replica().format() >= FirstFormat.ZONED_CHECKS) {
+        && isPostgresql()
+        && execute.calls().stream().anyMatch(call -> mayDefine(call.sql()))) {
       ZoneId zone = ZoneNames.zoneOf(name);
       if (zone != null && !zone.normalized().equals(ZoneOffset.UTC)) {
         return database.analyzer().in(optionsOf(session.settings()).with(zone));
@@ -159,16 +142,13 @@ public final class ClientTraits {
   public StatementAnalyzer analyzer(SessionSettings changed) {
     String path = changed.get(SessionSettings.SEARCH_PATH);
     Translating known = translating;
-    boolean isInUpgrade = database.replica().format() < FirstFormat.LONG_DECIMALS;
-    if (known == null
-        || !Objects.equals(path, known.searchPath())
-        || known.isInUpgrade() != isInUpgrade) {
+    if (known == null || !Objects.equals(path, known.searchPath())) {
       SessionSettings session =
           path == null
               ? first.settings()
               : first.settings().with(SessionSettings.SEARCH_PATH, path);
-      ClientOptions options = optionsOf(session).with(dialect.inUpgrade(isInUpgrade));
-      known = new Translating(path, isInUpgrade, database.analyzer().in(options));
+      ClientOptions options = optionsOf(session);
+      known = new Translating(path, database.analyzer().in(options));
       translating = known;
     }
     return known.analyzer();
@@ -190,7 +170,7 @@ public final class ClientTraits {
    * time zones yet; otherwise null. Applies to writes and to requests within a transaction.
    */
   public Failure refusal(Plan plan) {
-    return first.zone() == null || isAgreed() || !plan.namesZone()
+    return localtime == null || isAgreed() || !plan.namesZone()
         ? null
         : new Failure(
             FailureKind.BUSY,
@@ -207,7 +187,7 @@ public final class ClientTraits {
   /** Returns why the node cannot serve a request with these settings, or null. */
   public Failure refusal(SessionSettings changed) {
     String name = changed.get(SessionSettings.TIME_ZONE);
-    return name == null || (dialect.isPostgresql() && ZoneNames.zoneOf(name) != null)
+    return name == null || (isPostgresql() && ZoneNames.zoneOf(name) != null)
         ? null
         : new Failure(
             FailureKind.STATEMENT,
@@ -215,13 +195,20 @@ public final class ClientTraits {
             "the node cannot use the session's time zone; use RESET TIME ZONE");
   }
 
-  /** Returns the zone for the values of a request, or null if the dialect has none. */
+  /** Returns the zone for the values of a request, or null in SQLite's kind, which has none. */
   SessionZone zone(SessionSettings changed) {
-    return dialect.isPostgresql() ? new SessionZone(session(changed).zone()) : null;
+    return isPostgresql() ? new SessionZone(session(changed).zone()) : null;
   }
 
   /** Returns the whole session of a request whose settings have no {@link #refusal}. */
   SessionContext session(SessionSettings changed) {
+    SessionContext session = resolved(changed);
+    return localtime == null || isPostgresql()
+        ? session
+        : new SessionContext(localtime, session.settings());
+  }
+
+  private SessionContext resolved(SessionSettings changed) {
     if (changed.isEmpty()) {
       return first;
     }
