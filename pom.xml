@@ -44,8 +44,7 @@
     <module>raft-server</module>
     <module>integrations/metrics</module>
     <module>embedded</module>
-    <module>migrations</module>
-    <module>integrations/hibernate</module>
+    <module>migrations/flyway</module>
     <module>testkit</module>
     <module>replica</module>
     <module>web</module>
@@ -477,7 +476,7 @@
       </dependency>
       <dependency>
         <groupId>org.hibernate.orm</groupId>
-        <artifactId>hibernate-community-dialects</artifactId>
+        <artifactId>hibernate-core</artifactId>
         <version>${hibernate.version}</version>
       </dependency>
       <dependency>

@@ -86,16 +86,6 @@
       </dependency>
       <dependency>
         <groupId>dev.lockstep</groupId>
-        <artifactId>lockstep-liquibase</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.lockstep</groupId>
-        <artifactId>lockstep-hibernate</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.lockstep</groupId>
         <artifactId>lockstep-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -58,10 +58,6 @@
       <artifactId>lockstep-jdbc</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-hibernate</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
     </dependency>
@@ -82,13 +78,8 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.springframework.data</groupId>
-      <artifactId>spring-data-jdbc</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.integration</groupId>
-      <artifactId>spring-integration-jdbc</artifactId>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- The health API of Spring Boot 3, for the compiler only. -->

@@ -38,15 +38,9 @@
       <artifactId>HikariCP</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Before Hibernate's own dialect: the first that knows the database is taken. -->
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-hibernate</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>
-      <artifactId>hibernate-community-dialects</artifactId>
+      <artifactId>hibernate-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -158,7 +152,6 @@
                   </systemPropertyVariables>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.hibernate.orm:hibernate-core</classpathDependencyExclude>
-                    <classpathDependencyExclude>org.hibernate.orm:hibernate-community-dialects</classpathDependencyExclude>
                     <classpathDependencyExclude>jakarta.persistence:jakarta.persistence-api</classpathDependencyExclude>
                     <classpathDependencyExclude>org.jboss.logging:jboss-logging</classpathDependencyExclude>
                     <classpathDependencyExclude>org.antlr:antlr4-runtime</classpathDependencyExclude>
@@ -167,7 +160,7 @@
                   <additionalClasspathDependencies>
                     <additionalClasspathDependency>
                       <groupId>org.hibernate.orm</groupId>
-                      <artifactId>hibernate-community-dialects</artifactId>
+                      <artifactId>hibernate-core</artifactId>
                       <version>${hibernate7.version}</version>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>

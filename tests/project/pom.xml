@@ -32,11 +32,6 @@
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-liquibase</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-embedded</artifactId>
       <scope>test</scope>
     </dependency>
@@ -49,11 +44,6 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-importer</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-hibernate</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

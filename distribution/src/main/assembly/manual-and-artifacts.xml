@@ -53,8 +53,6 @@
     <module name="replica" dir="replica"/>
     <module name="test" dir="testkit"/>
     <module name="flyway" dir="migrations/flyway"/>
-    <module name="liquibase" dir="migrations/liquibase"/>
-    <module name="hibernate" dir="integrations/hibernate"/>
     <module name="kafka" dir="integrations/kafka"/>
     <module name="metrics" dir="integrations/metrics"/>
     <module name="spring-boot-starter" dir="integrations/spring-boot"/>

@@ -8,7 +8,6 @@ import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -31,16 +30,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class JobLibrariesIT {
   private static final int JOBS = 40;
 
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo);
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
 
   private HikariDataSource pool;
 
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl());
     Effects.keepIn(pool);
   }
 

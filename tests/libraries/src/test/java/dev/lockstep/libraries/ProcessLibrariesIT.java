@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.builder.RouteBuilder;
@@ -32,16 +31,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Libraries that keep events, messages and processes in a database, while the leader is lost. */
 final class ProcessLibrariesIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo);
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
 
   private HikariDataSource pool;
 
   @BeforeEach
   void openPool() {
     pool = new HikariDataSource();
-    pool.setJdbcUrl(LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
+    pool.setJdbcUrl(LOCKSTEP.jdbcUrl());
     Effects.keepIn(pool);
   }
 

@@ -3,9 +3,7 @@ package dev.lockstep.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.spring.boot.LockstepChannelQueries;
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -58,17 +56,14 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class SpringLibrariesIT {
   @RegisterExtension
-  static final LockstepExtension LOCKSTEP =
-      LockstepExtension.threeNodes().withSchema(TestedMode.STANDARD::applyTo).keepingData();
+  static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes().keepingData();
 
   private static ConfigurableApplicationContext application;
 
   @BeforeAll
   static void startApplication() {
     application =
-        SpringApplication.run(
-            Application.class,
-            "--spring.datasource.url=" + LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
+        SpringApplication.run(Application.class, "--spring.datasource.url=" + LOCKSTEP.jdbcUrl());
     Effects.keepIn(application.getBean(DataSource.class));
   }
 
@@ -193,22 +188,11 @@ final class SpringLibrariesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "false, false, true",
-    "false, true, true",
-    "true, false, true",
-    "true, true, true",
-    "false, false, false",
-    "true, true, false"
-  })
-  void messageIsNotPolledWhileAnotherPollerHandlesIt(
-      boolean byPriority, boolean cachesIds, boolean withOwnQueries) {
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void messageIsNotPolledWhileAnotherPollerHandlesIt(boolean byPriority, boolean cachesIds) {
     JdbcChannelMessageStore store =
         new JdbcChannelMessageStore(application.getBean(DataSource.class));
-    store.setChannelMessageStoreQueryProvider(
-        withOwnQueries
-            ? new LockstepChannelQueries()
-            : new PostgresChannelMessageStoreQueryProvider());
+    store.setChannelMessageStoreQueryProvider(new PostgresChannelMessageStoreQueryProvider());
     store.setPriorityEnabled(byPriority);
     store.setUsingIdCache(cachesIds);
     store.afterPropertiesSet();

@@ -192,7 +192,6 @@ final class ArchitectureTest {
   @Test
   void migrationsTalkToTheStoreThroughJavaSqlOnly() {
     noOtherModuleFrom("dev.lockstep.flyway..").check(CLASSES);
-    noOtherModuleFrom("dev.lockstep.liquibase..").check(CLASSES);
   }
 
   @Test

@@ -2,9 +2,7 @@ package dev.lockstep.spring.boot;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.support.JdbcAccessor;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
@@ -25,20 +23,6 @@ public final class LockstepJdbcAutoConfiguration {
               new LockFailureTranslator(manager.getExceptionTranslator()));
         }
         return bean;
-      }
-    };
-  }
-
-  @Bean
-  @ConditionalOnClass(name = "org.springframework.data.jdbc.core.dialect.JdbcDialect")
-  static BeanPostProcessor lockstepSpringDataTemplate() {
-    return new BeanPostProcessor() {
-      @Override
-      public Object postProcessBeforeInitialization(Object bean, String name) {
-        // Replacing an application's own subclass would lose its behaviour.
-        return bean.getClass() == NamedParameterJdbcTemplate.class
-            ? new SpringDataTemplate((NamedParameterJdbcTemplate) bean)
-            : bean;
       }
     };
   }

@@ -17,10 +17,4 @@ final class LockstepUrl {
     String url = environment.getProperty(PROPERTY);
     return url != null && url.startsWith(PREFIX) ? url : null;
   }
-
-  /** Whether the URL or the pool's settings choose one of the dialects of PostgreSQL. */
-  static boolean actsAsPostgresql(String url, Environment environment) {
-    return url.matches("(?is).*(lockstep:|[?&]dialect=)postgresql.*")
-        || environment.getProperty(OF_POOL + "dialect", "").matches("(?i)postgresql(15)?");
-  }
 }

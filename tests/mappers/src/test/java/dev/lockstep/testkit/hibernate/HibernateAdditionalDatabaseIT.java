@@ -17,8 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 final class HibernateAdditionalDatabaseIT {
   @RegisterExtension
-  static final LockstepExtension NODE =
-      LockstepExtension.oneNode().inStandardMode().withDatabase("billing");
+  static final LockstepExtension NODE = LockstepExtension.oneNode().withDatabase("billing");
 
   @Entity(name = "Bill")
   static class Bill {

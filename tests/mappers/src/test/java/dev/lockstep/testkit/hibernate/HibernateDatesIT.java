@@ -3,7 +3,6 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.hibernate.HibernateEntities.Appointment;
-import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** HQL's date functions give what Java computes of the same values. */
 @Tag("slow")
-class HibernateDatesIT extends HibernateOnNodes {
+final class HibernateDatesIT extends HibernateOnNodes {
   /** An end of a month, a leap day just before midnight, a time before 1970, and a whole day. */
   private static final List<LocalDateTime> MOMENTS =
       List.of(
@@ -50,12 +49,6 @@ class HibernateDatesIT extends HibernateOnNodes {
     sums();
     differences();
     conversions();
-  }
-
-  /** {@link HibernateStandardModeIT} repeats these tests in the other mode. */
-  @Override
-  TestedMode mode() {
-    return TestedMode.SQLITE;
   }
 
   private static void fields() {

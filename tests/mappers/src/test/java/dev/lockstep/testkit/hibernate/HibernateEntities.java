@@ -58,7 +58,7 @@ final class HibernateEntities {
     }
   }
 
-  /** Ids by Hibernate's table of ids. */
+  /** Ids from a sequence. */
   @Entity(name = "Invoice")
   static class Invoice {
     @Id
@@ -148,7 +148,7 @@ final class HibernateEntities {
     LocalDateTime at;
     LocalDate day;
 
-    // Hibernate 7 would declare TIME(0), which rounds to whole seconds in the standard mode.
+    // Hibernate 7 would declare TIME(0), which rounds to whole seconds .
     @FractionalSeconds(6)
     LocalTime time;
 

@@ -3,7 +3,6 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.hibernate.LockstepDialect;
 import dev.lockstep.testkit.hibernate.HibernateEntities.Account;
 import dev.lockstep.testkit.hibernate.HibernateEntities.Invoice;
 import dev.lockstep.testkit.hibernate.HibernateEntities.Kind;
@@ -26,6 +25,7 @@ import org.hibernate.Hibernate;
 import org.hibernate.LazyInitializationException;
 import org.hibernate.Session;
 import org.hibernate.Version;
+import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ final class HibernateIT extends HibernateOnNodes {
   @Test
   void whatCreateHasMadeIsValid() {
     assertThat(sessions.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect())
-        .isInstanceOf(LockstepDialect.class);
+        .isExactlyInstanceOf(PostgreSQLDialect.class);
     sessions.close();
     sessions = sessions("validate", pool);
     assertThat(number("select count(*) from Account")).isZero();
@@ -162,7 +162,7 @@ final class HibernateIT extends HibernateOnNodes {
             ConstraintViolationException.class,
             e -> {
               assertThat(e.getSQLState()).isEqualTo("23505");
-              assertThat(e.getConstraintName()).endsWith("Account.name");
+              assertThat(e.getConstraintName()).isEqualTo("account_name_key");
             });
     assertThat(number("select count(*) from Account")).isEqualTo(1);
   }
@@ -189,12 +189,12 @@ final class HibernateIT extends HibernateOnNodes {
     assertThatThrownBy(() -> detached.lines.size()).isInstanceOf(LazyInitializationException.class);
   }
 
-  /**
-   * Hibernate 6 says that it was an optimistic lock, Hibernate 7 that it was a pessimistic one. The
-   * dialect's lock is a plain read, and whatever was read must be the same at the commit.
-   */
+  /** Hibernate 6 says that it was an optimistic lock, Hibernate 7 a pessimistic one. */
   @Test
   void whoseReadsHaveChangedGets40001() {
+    close();
+    pool = pool("&isolation=serializable");
+    sessions = sessions("none", pool);
     Account account = new Account("ann", 1);
     inTransaction(session -> session.persist(account));
     assertThatThrownBy(() ->

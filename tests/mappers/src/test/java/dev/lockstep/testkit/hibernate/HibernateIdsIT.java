@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ids that Hibernate takes from tables before it writes the rows. */
+/** Ids that Hibernate takes from sequences before it writes the rows. */
 @Tag("slow")
 @HibernateOnNodes.ThreeNodes
 final class HibernateIdsIT extends HibernateOnNodes {
@@ -170,16 +170,13 @@ final class HibernateIdsIT extends HibernateOnNodes {
     }
   }
 
-  /** Tables that a migration has made, or another version of the application. */
+  /** Sequences that a migration has made, or another version of the application. */
   @Test
-  void theTablesMayBeThereAlready() {
-    update("DROP TABLE ticket_numbers");
-    update("DROP TABLE Event_SEQ");
-    update("CREATE TABLE ticket_numbers (next_val bigint)");
-    update("INSERT INTO ticket_numbers VALUES (5000)");
-    update("CREATE TABLE Event_SEQ (next_val BIGINT NOT NULL PRIMARY KEY)");
-    // Two applications that have made it at the same time.
-    update("INSERT INTO Event_SEQ VALUES (701), (1)");
+  void theSequencesMayBeThereAlready() {
+    update("DROP SEQUENCE ticket_numbers");
+    update("DROP SEQUENCE Event_SEQ");
+    update("CREATE SEQUENCE ticket_numbers START WITH 5000");
+    update("CREATE SEQUENCE Event_SEQ START WITH 701 INCREMENT BY 50");
     for (String action : new String[] {"validate", "update"}) {
       try (SessionFactory factory = sessions(action, pool)) {
         Ticket ticket = new Ticket();
@@ -193,12 +190,5 @@ final class HibernateIdsIT extends HibernateOnNodes {
       }
     }
     assertThat(number("select count(*) from Event")).isEqualTo(2);
-  }
-
-  @Test
-  void aTableWithoutARowIsNamed() {
-    update("DELETE FROM ticket_numbers");
-    assertThatThrownBy(() -> inTransaction(session -> session.persist(new Ticket())))
-        .hasStackTraceContaining("a row must be put into the table first. update ticket_numbers");
   }
 }

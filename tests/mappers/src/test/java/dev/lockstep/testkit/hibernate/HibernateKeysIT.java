@@ -3,7 +3,6 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
@@ -27,8 +26,6 @@ import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The primary and foreign keys of the tables that Hibernate creates. */
 @Tag("slow")
@@ -65,11 +62,6 @@ final class HibernateKeysIT extends HibernateOnNodes {
   static class Badge {
     @Id UUID id = UUID.randomUUID();
     int stars;
-  }
-
-  @Override
-  TestedMode mode() {
-    return TestedMode.STANDARD;
   }
 
   @BeforeEach
@@ -118,19 +110,9 @@ final class HibernateKeysIT extends HibernateOnNodes {
     assertThat(number("select count(*) from Club")).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"Fan WHERE home_id", "Club_rules WHERE Club_id", "HT_Club WHERE hib_sess_id"})
-  void rowsOfOneOwnerAreFoundByAnIndex(String rows) {
-    assertThat(lastColumn("EXPLAIN QUERY PLAN SELECT * FROM " + rows + " = '1'"))
-        .singleElement()
-        .asString()
-        .startsWith("SEARCH");
-  }
-
   @Test
-  void newTableMayReferToUuidsThatAreStoredAsBytes() {
-    update("DROP TABLE Fan; DROP TABLE Badge; CREATE TABLE Badge (id BLOB PRIMARY KEY)");
+  void newTableMayReferToUuids() {
+    update("DROP TABLE Fan; DROP TABLE Badge; CREATE TABLE Badge (id UUID PRIMARY KEY)");
     reopen("update");
     Fan fan = new Fan();
     fan.badge = new Badge();

@@ -1,10 +1,8 @@
 package dev.lockstep.testkit.hibernate;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -102,7 +100,7 @@ final class HibernateLockRequestsIT {
   @BeforeAll
   static void start() throws Exception {
     node = LocalCluster.start(directory, 1);
-    TestedMode.selected().applyTo(node.jdbcUrl());
+
     sessions =
         new Configuration()
             .addAnnotatedClass(Seat.class)
@@ -170,17 +168,6 @@ final class HibernateLockRequestsIT {
             .hasStackTraceContaining(millis == 0 ? "has locked" : "within 30 ms");
       }
     }
-  }
-
-  @Test
-  void transactionSurvivesALockTimeout() throws SQLException {
-    lockElsewhere("");
-    sessions.inTransaction(session -> {
-      assertThatThrownBy(() -> Way.QUERY.lock(session, LockModeType.PESSIMISTIC_WRITE, 30))
-          .isInstanceOf(LockTimeoutException.class);
-      assertThat(session.getTransaction().getRollbackOnly()).isFalse();
-      assertThat(session.find(Seat.class, 1L)).isNotNull();
-    });
   }
 
   @Test

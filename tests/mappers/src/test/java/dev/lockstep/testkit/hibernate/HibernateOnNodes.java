@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.OptimisticLockException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -27,10 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Hibernate with Lockstep's dialect, and a pool, on real nodes. {@code .ci/run} runs the subclasses
- * with Hibernate 6 in SQLite's mode, and with Hibernate 7 in the standard mode.
- */
+/** Hibernate with a pool, on real nodes. */
 @Tag("hibernate")
 abstract class HibernateOnNodes {
   /** Marks a subclass that replaces the leader. The other subclasses get a single node. */
@@ -58,14 +54,10 @@ abstract class HibernateOnNodes {
     nodes.close();
   }
 
-  TestedMode mode() {
-    return TestedMode.selected();
-  }
-
   /** Creates all tables anew. */
   @BeforeEach
-  void open() throws SQLException {
-    mode().applyTo(nodes.jdbcUrl());
+  void open() {
+
     pool = pool("&transactionMode=queued");
     sessions = sessions("create", pool);
   }

@@ -2,7 +2,6 @@ package dev.lockstep.testkit.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.hibernate.LockstepDialect;
 import dev.lockstep.testkit.LocalCluster;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -144,40 +143,6 @@ class HibernatePostgresTypesIT {
     }
   }
 
-  @Test
-  void binaryColumnsKeepSerializedArrays() {
-    // A dialect that has not seen the database serializes arrays, as that of 0.2.0 did.
-    Map<String, Object> serializing = Map.of("hibernate.dialect", new LockstepDialect());
-    try (SessionFactory old = sessions(Sample.class, "create-drop", serializing);
-        SessionFactory sessions = sessions(Sample.class, "validate", Map.of())) {
-      Sample second = new Sample();
-      second.id = 2;
-      old.inTransaction(session -> session.persist(new Sample()));
-      sessions.inTransaction(session -> session.persist(second));
-      assertFinds(sessions, "from sample where id = 1", new Sample());
-      assertFinds(sessions, "from sample where id = 2", second);
-      assertFinds(old, "from sample where id = 2", second);
-    }
-  }
-
-  @Entity(name = "mixed")
-  static class Mixed {
-    @Id long id;
-    String[] serialized = {"a"};
-    String[] plain = {"b"};
-  }
-
-  @Test
-  void entityMayHaveBothFormsOfArrays() throws SQLException {
-    run(
-        "CREATE TABLE mixed (id BIGINT PRIMARY KEY, plain TEXT[], serialized BLOB CHECK"
-            + " (hex(serialized) LIKE 'ACED%'))");
-    try (SessionFactory sessions = sessions(Mixed.class, "none", Map.of())) {
-      sessions.inTransaction(session -> session.persist(new Mixed()));
-      assertFinds(sessions, "from mixed", new Mixed());
-    }
-  }
-
   @Entity(name = "ticket")
   static class Ticket {
     @Id
@@ -209,20 +174,16 @@ class HibernatePostgresTypesIT {
         .addAnnotatedClass(entity)
         .buildSessionFactory(
             new StandardServiceRegistryBuilder()
-                .applySetting("hibernate.connection.url", url())
+                .applySetting("hibernate.connection.url", node.jdbcUrl())
                 .applySetting("hibernate.hbm2ddl.auto", definitions)
                 .applySettings(settings)
                 .build());
   }
 
   private static void run(String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url());
+    try (Connection connection = DriverManager.getConnection(node.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
-  }
-
-  private static String url() {
-    return node.jdbcUrl() + "?sqlMode=standard";
   }
 }

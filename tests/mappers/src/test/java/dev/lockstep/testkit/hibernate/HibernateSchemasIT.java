@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hibernate's own dialect for PostgreSQL, with tables of one name in two schemas. */
+/** Tables of one name in two schemas. */
 @Tag("hibernate")
 @Tag("slow")
 final class HibernateSchemasIT {
@@ -70,7 +70,7 @@ final class HibernateSchemasIT {
         .addAnnotatedClass(Ledger.class)
         .buildSessionFactory(
             new StandardServiceRegistryBuilder()
-                .applySetting("hibernate.connection.url", node.jdbcUrl() + "?dialect=postgresql15")
+                .applySetting("hibernate.connection.url", node.jdbcUrl())
                 .applySetting("hibernate.default_schema", "shop")
                 .applySetting("hibernate.hbm2ddl.create_namespaces", "true")
                 .applySetting("hibernate.hbm2ddl.halt_on_error", "true")

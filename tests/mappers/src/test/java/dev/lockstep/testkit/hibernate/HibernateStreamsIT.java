@@ -3,7 +3,6 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import java.lang.management.ManagementFactory;
 import java.util.Iterator;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
 
   private static NativeQuery<String> rows(Session session) {
     return session
-        .createNativeQuery("SELECT printf('%02000d', id) FROM Event ORDER BY id", String.class)
+        .createNativeQuery("SELECT lpad(id::text, 2000, '0') FROM Event ORDER BY id", String.class)
         .setFetchSize(500);
   }
 
@@ -88,11 +87,6 @@ final class HibernateStreamsIT extends HibernateOnNodes {
   @Test
   void aLoopMayWriteWhileItScrolls() {
     fill(ROWS);
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() ->
-            assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
-                .containsEntry("format.agreed", String.valueOf(Command.FORMAT_VERSION)));
     sessions.inTransaction(session -> {
       int read = 0;
       try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {

@@ -11,6 +11,7 @@ import jakarta.persistence.UniqueConstraint;
 import jakarta.persistence.Version;
 import java.util.List;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.ColumnDefault;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.exception.ConstraintViolationException;
@@ -32,18 +33,24 @@ final class HibernateUpdateIT extends HibernateOnNodes {
   @Table(name = "bill", uniqueConstraints = @UniqueConstraint(columnNames = {"book", "page"}))
   static class After {
     @Id long id;
-    @Version int version;
+
+    @Version
+    @ColumnDefault("0")
+    int version;
 
     @Column(unique = true)
     String mail;
 
-    @Column(unique = true, nullable = false)
+    @Column(unique = true)
     String code;
 
     @Column(nullable = false)
+    @ColumnDefault("'none'")
     String title;
 
+    @ColumnDefault("false")
     boolean paid;
+
     Integer book;
     Integer page;
   }
@@ -86,7 +93,7 @@ final class HibernateUpdateIT extends HibernateOnNodes {
         After first = session.find(After.class, 1L);
         assertThat(first.version).isZero();
         assertThat(first.paid).isFalse();
-        assertThat(first.title).isNull();
+        assertThat(first.title).isEqualTo("none");
         first.mail = "ann@example.org";
         first.code = "A";
         first.title = "first";

@@ -2,7 +2,6 @@ package dev.lockstep.testkit.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.hibernate.LockstepDialect;
 import dev.lockstep.testkit.hibernate.HibernateEntities.Appointment;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +32,13 @@ final class HibernateZonesIT extends HibernateOnNodes {
   @BeforeAll
   static void standInBerlin() {
     TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+  }
+
+  /** Otherwise Hibernate binds a {@code Timestamp}, which cannot hold the hour that is left out. */
+  @BeforeEach
+  void bindLocalTimes() {
+    sessions.close();
+    sessions = sessions("none", pool, Map.of("hibernate.type.java_time_use_direct_jdbc", "true"));
   }
 
   @AfterAll
@@ -79,32 +86,14 @@ final class HibernateZonesIT extends HibernateOnNodes {
         session -> assertThat(session.find(Appointment.class, 1L).at).isEqualTo(MOMENTS.get(2)));
   }
 
-  /** What 0.1.0 has stored are instants, which this setting of Hibernate's goes on with. */
   @Test
-  void theZoneOfJdbcKeepsTheFormerForm() throws SQLException {
+  void theZoneOfJdbcIsThatOfTheStoredValue() throws SQLException {
     sessions.close();
     sessions = sessions("create", pool, Map.of("hibernate.jdbc.time_zone", "UTC"));
     inTransaction(session -> session.persist(new Appointment(1, MOMENTS.get(0))));
     assertThat(stored(1, String.class)).isEqualTo("2024-07-01 10:00:00");
     inTransaction(
         session -> assertThat(session.find(Appointment.class, 1L).at).isEqualTo(MOMENTS.get(0)));
-  }
-
-  /** Times of day had no zone before either, and get one from the zone of JDBC. */
-  @Test
-  void formerRowsWithTimesOfDayAreGoneOnWith() throws SQLException {
-    sessions.close();
-    sessions = sessions("create", pool, Map.of(LockstepDialect.LOCAL_DATE_TIME, "instant"));
-    update(
-        "INSERT INTO Appointment(id, at, day, time)"
-            + " VALUES (1, '2024-07-01 10:00:00', '2024-07-01', '12:00:00')");
-    inTransaction(session -> {
-      assertThat(session.find(Appointment.class, 1L))
-          .usingRecursiveComparison()
-          .isEqualTo(new Appointment(1, MOMENTS.get(0)));
-      session.persist(new Appointment(2, MOMENTS.get(0)));
-    });
-    assertThat(stored(2, String.class)).isEqualTo("2024-07-01 10:00:00");
   }
 
   private <T> T stored(int id, Class<T> type) throws SQLException {

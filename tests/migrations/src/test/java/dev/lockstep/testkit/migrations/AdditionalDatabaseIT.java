@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class AdditionalDatabaseIT {
   @RegisterExtension
-  static final LockstepExtension NODE =
-      LockstepExtension.oneNode().inStandardMode().withDatabase("billing");
+  static final LockstepExtension NODE = LockstepExtension.oneNode().withDatabase("billing");
 
   @TempDir Path directory;
 

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
-import java.sql.Connection;
 import java.util.List;
 import java.util.Random;
-import liquibase.Liquibase;
-import liquibase.database.jvm.JdbcConnection;
-import liquibase.resource.ClassLoaderResourceAccessor;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each tool empties any database, in both SQL modes. {@code -Dlockstep.clean.cases=N} generates
- * more schemas, and {@code -Dlockstep.clean.seed=N} starts with the schema that a failure names.
+ * Each tool empties any database, of both kinds. {@code -Dlockstep.clean.cases=N} generates more
+ * schemas, and {@code -Dlockstep.clean.seed=N} starts with the schema that a failure names.
  */
 @Tag("slow")
 final class CleanIT {
@@ -31,11 +27,9 @@ final class CleanIT {
 
   enum Tool {
     FLYWAY,
-    LIQUIBASE,
     JUNIT
   }
 
-  @Tag("liquibase")
   @ParameterizedTest
   @EnumSource
   void twoTablesAndTheirJoinTableAreDropped(Tool tool) {
@@ -93,7 +87,7 @@ final class CleanIT {
 
       switch (tool) {
         case FLYWAY -> Flyway.configure().dataSource(pool).cleanDisabled(false).load().clean();
-        case LIQUIBASE -> dropAll(pool);
+
         case JUNIT -> node.beforeEach(null);
       }
 
@@ -101,14 +95,6 @@ final class CleanIT {
           .isEmpty();
       assertThat(pool.strings("SELECT * FROM lockstep.feeds")).isEmpty();
       assertThat(pool.strings("PRAGMA foreign_keys")).containsExactly("1");
-    }
-  }
-
-  private static void dropAll(OneConnectionPool pool) throws Exception {
-    try (Connection connection = pool.getConnection();
-        Liquibase liquibase =
-            new Liquibase("", new ClassLoaderResourceAccessor(), new JdbcConnection(connection))) {
-      liquibase.dropAll();
     }
   }
 }

@@ -17,23 +17,21 @@ import liquibase.database.DatabaseFactory;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.ClassLoaderResourceAccessor;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Change logs that were written for other databases, as JHipster generates them. */
 @Tag("slow")
 final class LiquibaseChangesIT {
-  /** The constraint that the standard mode adds to a VARCHAR. */
+  /** The constraint that Lockstep adds to a VARCHAR. */
   private static final String LENGTH_CHECK = "CHECK \\(/\\* lockstep VARCHAR.*? <= \\d+\\)";
 
   @TempDir Path directory;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"any", "standard"})
-  void sequencesTimestampsAndForeignKeysAreWhatTheChangeLogSays(String mode) throws Exception {
+  @Test
+  void sequencesTimestampsAndForeignKeysAreWhatTheChangeLogSays() throws Exception {
     try (LocalCluster node = LocalCluster.start(directory, 1);
-        Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=" + mode);
+        Connection connection = DriverManager.getConnection(node.jdbcUrl());
         Statement statement = connection.createStatement()) {
       Database database =
           DatabaseFactory.getInstance()

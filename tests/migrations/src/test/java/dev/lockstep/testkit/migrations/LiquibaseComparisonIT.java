@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.PostgresServer;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,21 +36,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each type of change on filled tables with children: on PostgreSQL, with the extension in
- * both SQL modes, and with Liquibase's own support for PostgreSQL. The JVM is not in UTC.
+ * Runs each type of change on filled tables with children, on PostgreSQL and on Lockstep. The JVM
+ * is not in UTC.
  */
 @Tag("liquibase")
 @Tag("slow")
 @Tag("default-version-only")
 final class LiquibaseComparisonIT {
-  private static final String DIALECT = "?dialect=postgresql15";
+
   private static final TimeZone ORIGINAL_ZONE = TimeZone.getDefault();
 
   @TempDir private static Path directory;
   @TempDir private static Path postgresData;
   private static PostgresServer postgres;
-  private static LocalCluster sqliteMode;
-  private static LocalCluster standardMode;
+  private static LocalCluster node;
 
   /** What a case has left in a database. The error is null if Liquibase has succeeded. */
   private record Outcome(String error, List<String> content) {}
@@ -60,16 +58,13 @@ final class LiquibaseComparisonIT {
   static void start() throws Exception {
     TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
     postgres = PostgresServer.start(postgresData);
-    sqliteMode = LocalCluster.start(directory.resolve("sqlite"), 1);
-    standardMode = LocalCluster.start(directory.resolve("standard"), 1);
-    TestedMode.STANDARD.applyTo(standardMode.jdbcUrl());
+    node = LocalCluster.start(directory.resolve("node"), 1);
   }
 
   @AfterAll
   static void stop() throws IOException {
     try (PostgresServer server = postgres;
-        LocalCluster first = sqliteMode;
-        LocalCluster second = standardMode) {
+        LocalCluster stopped = node) {
       TimeZone.setDefault(ORIGINAL_ZONE);
     }
   }
@@ -95,28 +90,12 @@ final class LiquibaseComparisonIT {
 
     List<String> errors =
         Stream.concat(change.values("fails").stream(), change.values("refused").stream()).toList();
-    for (LocalCluster node :
-        change.has("standard mode only")
-            ? List.of(standardMode)
-            : List.of(sqliteMode, standardMode)) {
-      String label = change + (node.equals(standardMode) ? ", standard mode" : ", SQLite's mode");
-      Outcome actual = run(change, node.jdbcUrl());
-      if (errors.isEmpty()) {
-        assertThat(actual.error()).as(label).isNull();
-        assertThat(actual.content()).as(label).containsExactlyElementsOf(expected.content());
-      } else {
-        assertThat(actual.error()).as(label).contains(errors);
-      }
-    }
-
-    Outcome stock = run(change, standardMode.jdbcUrl() + DIALECT);
-    if (stock.error() == null) {
-      assertThat(expected.error()).as("%s succeeds under the dialect", change).isNull();
-      assertThat(stock.content())
-          .as("%s under the dialect", change)
-          .containsExactlyElementsOf(expected.content());
+    Outcome actual = run(change, node.jdbcUrl());
+    if (errors.isEmpty()) {
+      assertThat(actual.error()).as("%s", change).isNull();
+      assertThat(actual.content()).as("%s", change).containsExactlyElementsOf(expected.content());
     } else {
-      assertThat(errors).as("%s fails under the dialect: %s", change, stock.error()).isNotEmpty();
+      assertThat(actual.error()).as("%s", change).contains(errors);
     }
   }
 
@@ -165,7 +144,7 @@ final class LiquibaseComparisonIT {
     if (url.equals(postgres.jdbcUrl())) {
       ComparableRows.of(connection, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     } else {
-      try (Liquibase liquibase = open(url.replace(DIALECT, ""))) {
+      try (Liquibase liquibase = open(url)) {
         liquibase.getDatabase().dropDatabaseObjects(CatalogAndSchema.DEFAULT, null);
       }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.ProcessCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +76,6 @@ final class MigratorsIT {
             "--election-timeout-millis",
             "3000");
     cluster.awaitLeader(PATIENCE);
-    TestedMode.selected().applyTo(cluster.jdbcUrl());
   }
 
   @AfterEach
@@ -154,8 +152,8 @@ final class MigratorsIT {
   private static String makeTable(int table) {
     return "CREATE TABLE t"
         + table
-        + " (id INTEGER PRIMARY KEY AUTOINCREMENT, name TEXT NOT NULL, at TEXT DEFAULT"
-        + " CURRENT_TIMESTAMP, token BLOB DEFAULT (randomblob(8)))";
+        + " (id SERIAL PRIMARY KEY, name TEXT NOT NULL, at TIMESTAMPTZ DEFAULT now(), token UUID"
+        + " DEFAULT gen_random_uuid())";
   }
 
   private static String fillTable(int table) {
@@ -184,6 +182,7 @@ final class MigratorsIT {
                 "-Xmx192m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-Dliquibase.changelogLockPollRate=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName(),

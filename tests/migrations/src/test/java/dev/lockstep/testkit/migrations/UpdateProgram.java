@@ -1,9 +1,9 @@
 package dev.lockstep.testkit.migrations;
 
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import liquibase.Liquibase;
-import liquibase.database.Database;
-import liquibase.database.DatabaseFactory;
+import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
 
 /** An instance of an application that has Liquibase update the database when it starts. */
@@ -16,9 +16,11 @@ final class UpdateProgram {
   public static void main(String[] arguments) throws Exception {
     DirectoryResourceAccessor resources =
         new DirectoryResourceAccessor(Path.of(arguments[1]).toFile());
-    Database database =
-        DatabaseFactory.getInstance().openDatabase(arguments[0], null, null, null, resources);
-    try (Liquibase liquibase = new Liquibase("changes.xml", resources, database)) {
+    try (Liquibase liquibase =
+        new Liquibase(
+            "changes.xml",
+            resources,
+            new JdbcConnection(DriverManager.getConnection(arguments[0])))) {
       liquibase.update();
     }
   }

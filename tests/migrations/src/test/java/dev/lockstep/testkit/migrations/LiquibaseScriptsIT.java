@@ -2,11 +2,9 @@ package dev.lockstep.testkit.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,18 +13,12 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.TimeZone;
-import liquibase.ChecksumVersion;
 import liquibase.Liquibase;
 import liquibase.Scope;
-import liquibase.change.Change;
-import liquibase.change.ChangeParameterMetaData;
-import liquibase.change.core.DropColumnChange;
 import liquibase.changelog.FastCheckService;
 import liquibase.command.CommandScope;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
-import liquibase.sqlgenerator.SqlGeneratorFactory;
 import liquibase.util.LiquibaseUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,23 +26,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the Liquibase extension does that has no counterpart on PostgreSQL. */
+/** Scripts and change logs that Liquibase writes, and changes of filled tables. */
 @Tag("liquibase")
 @Tag("slow")
-final class LiquibaseExtensionIT {
+final class LiquibaseScriptsIT {
   @TempDir private static Path directory;
   private static LocalCluster node;
 
-  /** Has one connection, so that the test gets the one that Liquibase has used. */
   private static HikariDataSource pool;
 
   @BeforeAll
   static void start() throws Exception {
     node = LocalCluster.start(directory.resolve("node"), 1);
-    TestedMode.selectedOr(TestedMode.STANDARD).applyTo(node.jdbcUrl());
+
     pool = new HikariDataSource();
     pool.setJdbcUrl(node.jdbcUrl());
     pool.setMaximumPoolSize(1);
@@ -65,7 +54,7 @@ final class LiquibaseExtensionIT {
 
   @BeforeEach
   void fillTables() throws Exception {
-    rows("PRAGMA foreign_keys = ON");
+
     dropAll();
     rows(Files.readString(ChangeCase.DIRECTORY.resolve("tables.sql")));
   }
@@ -74,93 +63,6 @@ final class LiquibaseExtensionIT {
   void liquibaseHasTheVersionThatTheBuildAsksFor() {
     assertThat(LiquibaseUtil.getBuildVersion())
         .startsWith(System.getProperty("liquibase.expected", "4."));
-  }
-
-  @Test
-  void foreignKeysStayOffForARebuildButNotForThePool() throws Exception {
-    update(
-        "sql: {sql: PRAGMA foreign_keys = OFF}",
-        "sql: {sql: CREATE TABLE fresh (id BIGINT PRIMARY KEY); INSERT INTO fresh SELECT id FROM"
-            + " crew}",
-        "dropTable: {tableName: crew}",
-        "renameTable: {oldTableName: fresh, newTableName: crew}");
-
-    rows("DELETE FROM crew WHERE id = 1");
-    assertThat(rows("SELECT id FROM member")).containsExactly("{id=3}");
-  }
-
-  @Test
-  void foreignKeysAreOnAfterAFailedUpdate() throws Exception {
-    assertThatThrownBy(() ->
-            update("sql: {sql: PRAGMA foreign_keys = OFF; DELETE FROM crew; DELETE FROM missing}"))
-        .hasMessageContaining("missing");
-
-    assertThat(rows("PRAGMA foreign_keys")).containsExactly("{foreign_keys=1}");
-    assertThat(rows("SELECT id FROM crew")).hasSize(2);
-  }
-
-  @Test
-  void foreignKeysStayOffIfTheApplicationHadSwitchedThemOff() throws Exception {
-    rows("PRAGMA foreign_keys = OFF");
-    update("empty: {}");
-    assertThat(rows("PRAGMA foreign_keys")).containsExactly("{foreign_keys=0}");
-  }
-
-  @Test
-  void storedTimestampsGetNoZoneOutsideUtc() throws Exception {
-    rows("CREATE TABLE visit (seen TIMESTAMP); INSERT INTO visit VALUES ('2021-01-02 00:00:00')");
-    String change =
-        "modifyDataType: {tableName: visit, columnName: seen, newDataType: timestamptz}";
-    TimeZone home = TimeZone.getDefault();
-    try {
-      TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
-      assertThatThrownBy(() -> update(change)).hasMessageContaining("cannot convert visit.seen");
-      TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
-      update(change);
-    } finally {
-      TimeZone.setDefault(home);
-    }
-  }
-
-  @Test
-  void parentCanBeDroppedJustBeforeItsChildren() throws Exception {
-    update(
-        "dropTable: {tableName: crew}",
-        "dropTable: {tableName: member}",
-        "dropTable: {tableName: badge}");
-    assertThat(rows("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
-        .containsExactly("{name=DATABASECHANGELOG}");
-  }
-
-  @Test
-  void autoIncrementBeginsAboveThePresentValues() throws Exception {
-    update(
-        "addAutoIncrement: {tableName: crew, columnName: id, columnDataType: bigint}",
-        "addAutoIncrement: {tableName: badge, columnName: code, columnDataType: int}");
-    assertThat(rows("INSERT INTO crew (name) VALUES ('Binder') RETURNING id"))
-        .containsExactly("{id=3}");
-    assertThat(rows("INSERT INTO badge DEFAULT VALUES RETURNING code")).containsExactly("{code=9}");
-  }
-
-  @Test
-  void newUuidColumnJoinsOneThatIsDeclaredAsText() throws Exception {
-    update(
-        "addColumn: {tableName: member, columns: [{column: {name: token, type: uuid, value:"
-            + " a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11}}]}");
-    rows("UPDATE crew SET note = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11' WHERE id = 1");
-    assertThat(rows("SELECT member.id FROM crew JOIN member ON token = note")).hasSize(3);
-  }
-
-  @Test
-  void liquibasesOwnTableCopyIsRefused() throws Exception {
-    DropColumnChange builtIn = new DropColumnChange();
-    builtIn.setTableName("crew");
-    builtIn.setColumnName("note");
-    try (Liquibase liquibase = open()) {
-      assertThatThrownBy(
-              () -> SqlGeneratorFactory.getInstance().generateSql(builtIn, liquibase.getDatabase()))
-          .hasMessageContaining("would lose");
-    }
   }
 
   @Test
@@ -216,10 +118,9 @@ final class LiquibaseExtensionIT {
 
   @Test
   void generatedChangeLogHasPostgresTypes() throws Exception {
-    assumeTrue(TestedMode.selectedOr(TestedMode.STANDARD) == TestedMode.STANDARD);
-    String createEnum = "CREATE TYPE mood AS ENUM ('sad', 'ok')";
+
     String types = "SELECT type FROM pragma_table_info('post') WHERE cid > 0";
-    rows(createEnum);
+    rows("CREATE TYPE mood AS ENUM ('sad', 'ok')");
     rows("CREATE DOMAIN title AS TEXT CHECK (VALUE <> '')");
     rows(
         "CREATE TABLE post (id SERIAL PRIMARY KEY, m mood DEFAULT 'ok', d JSONB DEFAULT '{}', j"
@@ -230,9 +131,8 @@ final class LiquibaseExtensionIT {
 
     assertThat(generateChangeLog()).content().doesNotContainIgnoringCase("lockstep_");
     dropAll();
-    assertThat(rows("SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'")).isEmpty();
-    // Liquibase has no change for types, on PostgreSQL either.
-    rows(createEnum);
+    // Liquibase neither drops nor creates types, on PostgreSQL either.
+    assertThat(rows("SELECT relname FROM pg_class")).isEmpty();
     try (Liquibase liquibase = open()) {
       liquibase.update();
     }
@@ -275,46 +175,6 @@ final class LiquibaseExtensionIT {
 
     assertThat(rows("SELECT sql FROM sqlite_schema WHERE name = 'billed'").get(0))
         .endsWith("AS SELECT id * 1.19 AS gross FROM crew}");
-  }
-
-  /** A change set that was applied with Liquibase's own classes must stay valid. */
-  @ParameterizedTest
-  @EnumSource(names = {"V8", "V9"})
-  void replacedChangesKeepTheirChecksums(ChecksumVersion version) throws Exception {
-    write(
-        ChangeCase.all().stream()
-            .flatMap(each -> each.values("-").stream())
-            .toArray(String[]::new));
-    try (Liquibase liquibase = open()) {
-      List<Change> replaced =
-          liquibase.getDatabaseChangeLog().getChangeSets().stream()
-              .flatMap(changeSet -> changeSet.getChanges().stream())
-              .filter(change -> change.getClass().getName().startsWith("dev.lockstep."))
-              .toList();
-      assertThat(replaced).isNotEmpty();
-      for (Change change : replaced) {
-        Change builtIn = builtInCopy(change);
-        Scope.child(
-            Scope.Attr.checksumVersion,
-            version,
-            () -> {
-              assertThat(change.generateCheckSum())
-                  .as(change.getDescription())
-                  .isEqualTo(builtIn.generateCheckSum());
-            });
-      }
-    }
-  }
-
-  private static Change builtInCopy(Change change) throws ReflectiveOperationException {
-    Change copy = (Change) change.getClass().getSuperclass().getConstructor().newInstance();
-    for (ChangeParameterMetaData parameter : copy.createChangeMetaData().getParameters().values()) {
-      Object value = change.getSerializableFieldValue(parameter.getParameterName());
-      if (value != null) {
-        parameter.setValue(copy, value);
-      }
-    }
-    return copy;
   }
 
   private static void update(String... changes) throws Exception {

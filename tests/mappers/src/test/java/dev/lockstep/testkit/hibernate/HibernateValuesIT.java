@@ -2,7 +2,6 @@ package dev.lockstep.testkit.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.testkit.support.TestedMode;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.math.BigDecimal;
@@ -14,20 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hibernate in the standard mode: the date functions once more, and money and UUIDs. */
+/** Money, UUIDs, texts and NULL, as entities and SQL see them. */
 @Tag("slow")
-final class HibernateStandardModeIT extends HibernateDatesIT {
+final class HibernateValuesIT extends HibernateOnNodes {
   private static final UUID ID = UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7");
 
   @Entity(name = "Wallet")
   static class Wallet {
     @Id UUID id;
     BigDecimal balance;
-  }
-
-  @Override
-  TestedMode mode() {
-    return TestedMode.STANDARD;
   }
 
   private SessionFactory wallets(String definitions) {
@@ -52,19 +46,6 @@ final class HibernateStandardModeIT extends HibernateDatesIT {
         assertThat(session.createSelectionQuery("select id from Wallet", UUID.class).list())
             .containsExactly(ID);
       });
-    }
-  }
-
-  @Test
-  void blobColumnsFromBeforeTheSwitchKeepWorking() {
-    update(
-        "DROP TABLE IF EXISTS Wallet; CREATE TABLE Wallet (id blob PRIMARY KEY, balance"
-            + " numeric(38,2))");
-    update("INSERT INTO Wallet VALUES (x'7c9e6679742540de944be07fc1f90ae7', 1)");
-
-    try (SessionFactory wallets = wallets("validate")) {
-      wallets.inSession(
-          session -> assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00"));
     }
   }
 

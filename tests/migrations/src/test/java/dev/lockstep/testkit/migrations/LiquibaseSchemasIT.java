@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Liquibase's own support for PostgreSQL, with Lockstep's extension on the class path. */
+/** Liquibase creates, describes and drops the objects of a schema. */
 @Tag("liquibase")
-final class StockLiquibaseIT {
+final class LiquibaseSchemasIT {
   private static final String CHANGE_LOG =
       """
       databaseChangeLog:
@@ -119,8 +119,8 @@ final class StockLiquibaseIT {
         liquibase.getDatabase().setDefaultSchemaName("north");
         liquibase.dropAll();
       }
-      // Without the dialect, the extension takes over.
-      try (Liquibase liquibase = open(DriverManager.getConnection(node.jdbcUrl()))) {
+
+      try (Liquibase liquibase = open(node)) {
         liquibase.dropAll();
       }
 
@@ -131,15 +131,12 @@ final class StockLiquibaseIT {
   }
 
   private static Connection connect(LocalCluster node) throws Exception {
-    return DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql15");
+    return DriverManager.getConnection(node.jdbcUrl());
   }
 
   private Liquibase open(LocalCluster node) throws Exception {
-    return open(connect(node));
-  }
 
-  private Liquibase open(Connection connection) throws Exception {
     return new Liquibase(
-        "log.yaml", new DirectoryResourceAccessor(scripts), new JdbcConnection(connection));
+        "log.yaml", new DirectoryResourceAccessor(scripts), new JdbcConnection(connect(node)));
   }
 }

@@ -52,9 +52,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hibernate's own dialect for PostgreSQL, on a pool of one connection. */
+/** Hibernate on a pool of one connection. */
 @Tag("hibernate")
-final class StockDialectIT {
+final class HibernateOneConnectionIT {
   @TempDir private static Path directory;
   @AutoClose private static LocalCluster node;
   @AutoClose private static HikariDataSource pool;
@@ -125,14 +125,10 @@ final class StockDialectIT {
   static void start() throws Exception {
     node = LocalCluster.start(directory, 1);
     pool = new HikariDataSource();
-    pool.setJdbcUrl(url());
+    pool.setJdbcUrl(node.jdbcUrl());
     pool.setMaximumPoolSize(1);
     open("create", pool).close();
     sessions = open("create", pool);
-  }
-
-  private static String url() {
-    return node.jdbcUrl() + "?dialect=postgresql15";
   }
 
   private static SessionFactory open(String definitions, HikariDataSource connections) {
@@ -159,17 +155,9 @@ final class StockDialectIT {
   }
 
   @Test
-  void hibernateChoosesItsOwnDialectBesideThePlugIn() {
+  void hibernateChoosesItsDialectForPostgresql() {
     assertThat(sessions.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect())
         .isExactlyInstanceOf(PostgreSQLDialect.class);
-    assertThatThrownBy(() ->
-            open(
-                Map.of(
-                    "hibernate.connection.datasource",
-                    pool,
-                    "hibernate.dialect",
-                    "dev.lockstep.hibernate.LockstepDialect")))
-        .hasStackTraceContaining("remove the setting hibernate.dialect");
   }
 
   @Test
@@ -232,7 +220,7 @@ final class StockDialectIT {
   @ValueSource(ints = {-2, 0})
   void lockedRowIsSkippedOrRefused(int timeout) {
     sessions.inTransaction(session -> session.persist(new Owner()));
-    try (SessionFactory others = open(Map.of("hibernate.connection.url", url()))) {
+    try (SessionFactory others = open(Map.of("hibernate.connection.url", node.jdbcUrl()))) {
       sessions.inTransaction(holder -> {
         assertThat(lock(holder, 60_000)).hasSize(1);
         if (timeout == 0) {

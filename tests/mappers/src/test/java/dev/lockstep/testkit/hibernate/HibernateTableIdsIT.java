@@ -3,19 +3,13 @@ package dev.lockstep.testkit.hibernate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lockstep.jdbc.SideConnection;
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import dev.lockstep.testkit.support.Together;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.TableGenerator;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,13 +22,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Hibernate draws ids without a second connection from the pool. */
+/** Ids from a table, which Hibernate takes on a second connection, beside ids from a sequence. */
 @Tag("hibernate")
 @Tag("slow")
-final class HibernateSmallPoolIT {
+final class HibernateTableIdsIT {
   @RegisterExtension
-  static final LockstepExtension NODE =
-      LockstepExtension.oneNode().keepingData().withSchema(TestedMode.selected()::applyTo);
+  static final LockstepExtension NODE = LockstepExtension.oneNode().keepingData();
 
   @Entity(name = "Memo")
   static class Memo {
@@ -54,7 +47,7 @@ final class HibernateSmallPoolIT {
   @BeforeEach
   void createTables() {
     pool.setJdbcUrl(NODE.jdbcUrl());
-    pool.setMaximumPoolSize(2);
+
     start("create").close();
   }
 
@@ -64,9 +57,8 @@ final class HibernateSmallPoolIT {
   }
 
   @Test
-  void twoApplicationsWithMoreThreadsThanConnectionsGetDistinctIds() throws Exception {
-    // Both applications find the counter missing, and insert it.
-    execute("DELETE FROM counters");
+  void threadsOfTwoApplicationsGetDistinctIds() throws Exception {
+
     ConcurrentLinkedQueue<String> ids = new ConcurrentLinkedQueue<>();
     try (SessionFactory one = start("none");
         SessionFactory other = start("none")) {
@@ -95,19 +87,6 @@ final class HibernateSmallPoolIT {
     assertThat(ids).doesNotHaveDuplicates();
   }
 
-  @Test
-  void sideConnectionEndsWithItsOwner() throws SQLException {
-    Connection side;
-    try (Connection owner = DriverManager.getConnection(NODE.jdbcUrl())) {
-      SideConnection source = owner.unwrap(SideConnection.class);
-      source.get().close();
-      side = source.get();
-      assertThat(side.isClosed()).isFalse();
-      assertThat(source.get()).isSameAs(side);
-    }
-    assertThat(side.isClosed()).isTrue();
-  }
-
   private static List<String> save(SessionFactory factory, boolean commits) {
     return factory.fromSession(session -> {
       session.beginTransaction();
@@ -130,12 +109,5 @@ final class HibernateSmallPoolIT {
         new Configuration().addAnnotatedClass(Memo.class).addAnnotatedClass(Receipt.class);
     configuration.getProperties().put("hibernate.connection.datasource", pool);
     return configuration.setProperty("hibernate.hbm2ddl.auto", definitions).buildSessionFactory();
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (Connection connection = pool.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
   }
 }

@@ -1,2 +1,0 @@
-/** Hibernate ORM on Lockstep. */
-package dev.lockstep.hibernate;
