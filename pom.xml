@@ -127,10 +127,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
 
     <skipTests>false</skipTests>
-    <!--
-      -DskipTests is for a quick build: it neither runs nor compiles tests, and leaves out what the profile "checks" does.
-      -DskipITs leaves out the integration tests only.
-    -->
+    <!-- -DskipTests is for a quick build: it neither runs nor compiles tests, and leaves out what the profile "checks" does. -->
     <skipITs>${skipTests}</skipITs>
     <maven.test.skip>${skipTests}</maven.test.skip>
     <enforcer.skip>true</enforcer.skip>
@@ -140,7 +137,7 @@
       has to warm up, so most modules get less than one per core. Those that others wait for, or whose tests mostly wait, get more.
     -->
     <test.jvms.perCore>0.5</test.jvms.perCore>
-    <!-- Tests with this tag run with -Pall, or when .ci/test names them. -->
+    <!-- Tests with this tag run with -Pslow or -Pall, or when .ci/test names them. -->
     <excludedGroups>slow</excludedGroups>
     <!--
       Each leaked Netty buffer is reported with the place that took it; targetRecords=20 would add who used it, slowly. The quick
@@ -663,24 +660,13 @@
             <proc>none</proc>
           </configuration>
         </plugin>
+        <!-- Failsafe runs the unit tests too, so that a module warms up its JVMs only once. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <useModulePath>false</useModulePath>
-            <argLine>${test.jvm.arguments}</argLine>
-            <forkCount>${test.jvms}</forkCount>
-            <!-- The same on every machine. -->
-            <runOrder>alphabetical</runOrder>
-            <!-- What several JVMs say at once is no use on the console: target/*-reports/CLASS-output.txt. -->
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <trimStackTrace>false</trimStackTrace>
-            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-            <includes>
-              <include>**/*Test.java</include>
-              <include>**/*PropertyTest.java</include>
-            </includes>
+            <skip>true</skip>
           </configuration>
         </plugin>
         <plugin>
@@ -700,8 +686,11 @@
             <!-- The compiled classes, not the jar: the driver's jar is shaded, and its tests see its parts. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <includes>
+              <include>**/*Test.java</include>
               <include>**/*IT.java</include>
             </includes>
+            <!-- -Dtest=CLASS chooses a test of either kind. -->
+            <test>${test}</test>
           </configuration>
           <executions>
             <execution>
@@ -891,63 +880,19 @@
         </pluginManagement>
       </build>
     </profile>
-    <!--
-      Runs all tests: also the slow ones. Modules have profiles of the same name, which add
-      the tests of further libraries and of their other supported versions.
-    -->
+    <!-- What CI runs: also the slow tests, except those for a release. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <excludedGroups>release</excludedGroups>
+      </properties>
+    </profile>
+    <!-- Runs all tests. Modules have profiles of the same name, which add runs with other versions of their libraries. -->
     <profile>
       <id>all</id>
       <properties>
         <excludedGroups>nothing</excludedGroups>
       </properties>
-    </profile>
-    <!--
-      After "./mvnw verify", "./mvnw verify -Pall,slow-only" runs what that has left out, with the classes and archives that it has built.
-      Only the default executions are narrowed: those for other versions of libraries run as they do with -Pall.
-    -->
-    <profile>
-      <id>slow-only</id>
-      <properties>
-        <!-- Compiles only sources that are newer than their classes. By default, a repacked jar makes all its users compile again. -->
-        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <assembly.skipAssembly>true</assembly.skipAssembly>
-        <enforcer.skip>true</enforcer.skip>
-        <maven.antrun.skip>true</maven.antrun.skip>
-        <slow-only.groups>slow</slow-only.groups>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <!-- Failsafe runs the few slow unit tests as well, which saves a round of JVMs in every module. -->
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default</id>
-                  <configuration>
-                    <groups>${slow-only.groups}</groups>
-                    <includes>
-                      <include>**/*IT.java</include>
-                      <include>**/*Test.java</include>
-                    </includes>
-                    <!-- A class may have tests in both runs, and keeps both reports. -->
-                    <reportsDirectory>${project.build.directory}/failsafe-reports-slow</reportsDirectory>
-                    <summaryFile>${project.build.directory}/failsafe-reports-slow/failsafe-summary.xml</summaryFile>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <!-- What Maven Central wants beside the jars; docs/internals/RELEASING.md. -->
     <profile>

@@ -105,7 +105,7 @@ final class DocumentationTest {
 
   @Test
   void continuousIntegrationRunsTheTestCommandOfTheQuickStart() {
-    assertThat(ROOT.resolve(".ci/run")).content().contains("\nbuild ./mvnw verify\n");
+    assertThat(ROOT.resolve(".ci/run")).content().contains("\nbuild ./mvnw verify \"-P$profiles\"\n");
   }
 
   /**
