@@ -24,10 +24,11 @@ import java.util.zip.ZipInputStream;
  * .ci/released-file}. Each script that it ran has a file of {@link Check}s with the same name.
  */
 enum ReleasedFile {
-  OF_0_2_0("0.2.0", "sqlMode=standard", "0.2.0"),
-  OF_0_3_0("0.3.0", "sqlMode=standard", "0.2.0", "0.3.0"),
-  OF_0_4_0("0.4.0", "sqlMode=standard", "0.2.0", "0.3.0", "0.4.0"),
-  OF_0_4_0_WITH_DIALECT("0.4.0-dialect", "dialect=postgresql", "schema", "0.2.0", "0.3.0", "0.4.0");
+  OF_0_2_0("0.2.0", "sqlMode=standard", "0.2.0", "addresses"),
+  OF_0_3_0("0.3.0", "sqlMode=standard", "0.2.0", "addresses", "0.3.0"),
+  OF_0_4_0("0.4.0", "sqlMode=standard", "0.2.0", "addresses", "0.3.0", "0.4.0"),
+  OF_0_4_0_WITH_DIALECT(
+      "0.4.0-dialect", "dialect=postgresql", "schema", "0.2.0", "addresses", "0.3.0", "0.4.0");
 
   private final String zip;
   private final String properties;

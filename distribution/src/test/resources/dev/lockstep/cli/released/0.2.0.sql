@@ -11,12 +11,6 @@ INSERT INTO kinds VALUES (
   'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', X'00ff', '{"b": 1,  "a": 2}'
 );
 
--- No release up to 0.4.0 knows these two types, so each has stored any value in them.
-CREATE TABLE machine (id INTEGER PRIMARY KEY, address INET UNIQUE, subnet CIDR);
-CREATE INDEX machine_by_subnet ON machine (subnet);
-INSERT INTO machine VALUES (1, '10.0.0.1', '10.0.0.0/8'), (2, '9.0.0.1', '9.0.0.0/24'),
-  (3, 'localhost', '10.1.2.3/8');
-
 CREATE SEQUENCE ticket START WITH 1000 INCREMENT BY 50;
 CREATE TABLE maker (
   id SERIAL PRIMARY KEY, title VARCHAR(20) NOT NULL UNIQUE, founded TIMESTAMP DEFAULT now()
