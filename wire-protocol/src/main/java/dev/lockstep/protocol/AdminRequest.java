@@ -15,8 +15,7 @@ public sealed interface AdminRequest extends ClientMessage {
   }
 
   /**
-   * Requests the cluster's recent load and events. Answered by {@code StatusReport}. Send it only
-   * to a node whose status has {@code history.sinceMillis}, because older versions do not know it.
+   * Requests the cluster's recent load and events. Answered by {@code StatusReport}.
    *
    * @param afterMillis the time of the last load sample received, or 0 for all samples
    */
@@ -136,12 +135,12 @@ public sealed interface AdminRequest extends ClientMessage {
       LEAD,
       /**
        * Removes the member with this incarnation, whose node has lost its disk and will join again.
-       * Its databases are not moved away. Since version 5.
+       * Its databases are not moved away.
        */
       REPLACE,
       /**
        * Tells a node that the member's cluster may have it as a member too. The node asks that
-       * member, and stops serving if so. Since version 5.
+       * member, and stops serving if so.
        */
       CLAIM;
 
@@ -175,7 +174,7 @@ public sealed interface AdminRequest extends ClientMessage {
   /**
    * Resets the database's clock to the nodes' current time. Use it when a node with a fast system
    * clock has pushed the database's clock into the future. The request must go to the leader; the
-   * connection need not name a database. Since protocol version 2. Answered by {@code Done}.
+   * connection need not name a database. Answered by {@code Done}.
    */
   record ResetClock() implements AdminRequest {
     @Override

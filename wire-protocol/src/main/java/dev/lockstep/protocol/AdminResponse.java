@@ -40,7 +40,7 @@ public sealed interface AdminResponse extends ServerMessage {
    * @param leader the leader's id, or empty if the responding node knows no leader
    * @param settled whether all agreed changes have taken effect; always false unless the leader
    *     responds
-   * @param history the database's history; before version 5, what the cluster id says about it
+   * @param history the database's history
    */
   record Members(
       String cluster,
@@ -56,7 +56,7 @@ public sealed interface AdminResponse extends ServerMessage {
       members = List.copyOf(members);
     }
 
-    /** Creates the message as a node sends it that knows no histories. */
+    /** Creates the message of a database whose cluster id says all about its history. */
     public Members(
         String cluster,
         String clusterId,
@@ -66,12 +66,6 @@ public sealed interface AdminResponse extends ServerMessage {
         boolean settled,
         List<ClusterMember> members) {
       this(cluster, clusterId, database, version, leader, settled, members, History.of(clusterId));
-    }
-
-    Members inVersion(int protocolVersion) {
-      return protocolVersion >= History.VERSION
-          ? this
-          : new Members(cluster, clusterId, database, version, leader, settled, members);
     }
 
     @Override

@@ -51,17 +51,6 @@ public record BoundInstant(String text, LocalDateTime local, boolean losesTime)
     }
   }
 
-  /** Returns a row of parameters as the versions before {@link #VERSION} know it. */
-  static Object[] asTexts(Object[] row) {
-    Object[] plain = row.clone();
-    for (int i = 0; i < plain.length; i++) {
-      if (plain[i] instanceof BoundInstant instant) {
-        plain[i] = instant.text;
-      }
-    }
-    return plain;
-  }
-
   @Override
   public boolean isSupported(TemporalField field) {
     return local.isSupported(field);

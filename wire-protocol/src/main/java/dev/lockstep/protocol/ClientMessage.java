@@ -177,10 +177,10 @@ public sealed interface ClientMessage extends Message
    *     node returns the remaining rows, or 40001 if its first rows differ. In a read-write
    *     transaction, the fingerprint is taken from the step's receipt
    * @param fitsAnswer whether this step's rows must fit into one response, even if the transaction
-   *     allows results of any size. Since protocol version 2
+   *     allows results of any size
    * @param waitsForRows whether a write in autocommit mode waits for the rows that open
-   *     transactions at READ COMMITTED have written. Since protocol version 5
-   * @param settings the settings that the session has changed. Since protocol version 5
+   *     transactions at READ COMMITTED have written
+   * @param settings the settings that the session has changed
    */
   record Execute(
       SessionId session,
@@ -323,11 +323,10 @@ public sealed interface ClientMessage extends Message
           begin.encode(out);
         }
       }
-      boolean waits = waitsForRows && out.version() >= Isolation.VERSION;
-      boolean hasSettings = settings.areSentBy(out);
+      boolean hasSettings = !settings.isEmpty();
       out.writeByte(
           (readOnly ? READ_ONLY : 0)
-              | (waits ? WAITS_FOR_ROWS : 0)
+              | (waitsForRows ? WAITS_FOR_ROWS : 0)
               | (hasSettings ? HAS_SETTINGS : 0));
       if (hasSettings) {
         settings.encode(out);
@@ -394,7 +393,7 @@ public sealed interface ClientMessage extends Message
 
   /**
    * Changes settings for the later requests of this connection. An open transaction keeps the
-   * settings that it began with. Since protocol version 2. Answered by {@code Done}.
+   * settings that it began with. Answered by {@code Done}.
    *
    * @param foreignKeys whether foreign keys are enforced; true on a new connection
    */
@@ -458,8 +457,7 @@ public sealed interface ClientMessage extends Message
    * Described}.
    *
    * @param statement the zero-based index of the statement in {@code sql}
-   * @param settings the settings that the session has changed. Since protocol version 6, and only
-   *     sent if there are any
+   * @param settings the settings that the session has changed; only sent if there are any
    */
   record Describe(String sql, int statement, SessionSettings settings) implements ClientMessage {
     public Describe(String sql, int statement) {
@@ -475,7 +473,7 @@ public sealed interface ClientMessage extends Message
     public void encode(WireWriter out) {
       out.writeString(sql);
       out.writeVarInt(statement);
-      if (!settings.isEmpty() && out.version() >= SessionSettings.SCHEMAS_VERSION) {
+      if (!settings.isEmpty()) {
         settings.encode(out);
       }
     }

@@ -16,7 +16,7 @@ public record Frame(int requestId, Message message) {
   public static final int VERSION = 7;
 
   /** The oldest protocol version that this code supports. */
-  public static final int OLDEST_VERSION = 1;
+  public static final int OLDEST_VERSION = 6;
 
   /** The greatest number that a version of the protocol can have. */
   static final int VERSION_MAX = 0xFFFF;
@@ -25,30 +25,18 @@ public record Frame(int requestId, Message message) {
   public static final int UNASKED = 0;
 
   /**
-   * Appends the message to {@code out} as a complete frame, including the length prefix, in the
-   * newest protocol version.
+   * Appends the message to {@code out} as a complete frame, including the length prefix.
    *
    * @throws ProtocolException if the message is larger than the writer allows; nothing is appended
    */
   public static void encode(WireWriter out, int requestId, Message message) {
-    encode(out, requestId, message, VERSION);
-  }
-
-  /**
-   * Appends the whole frame for a peer that speaks this version of the protocol.
-   *
-   * @throws ProtocolException if the message is larger than the writer or the version allows;
-   *     nothing is appended
-   */
-  public static void encode(WireWriter out, int requestId, Message message, int version) {
     int start = out.size();
     try {
       out.writeInt(0);
       out.writeByte(message.type().code());
       out.writeInt(requestId);
-      out.speak(version);
-      inVersion(message, version).encode(out);
-      checkFits(out.size() - start - LENGTH_BYTES, version);
+      out.forgetSharedSql();
+      message.encode(out);
     } catch (RuntimeException e) {
       out.truncate(start);
       throw e;
@@ -56,32 +44,8 @@ public record Frame(int requestId, Message message) {
     out.setInt(start, out.size() - start - LENGTH_BYTES);
   }
 
-  private static Message inVersion(Message message, int version) {
-    if (message instanceof ServerMessage.Stepped step) {
-      return step.inVersion(version);
-    } else if (message instanceof AdminResponse.Members members) {
-      return members.inVersion(version);
-    } else if (version >= LockedRows.VERSION) {
-      return message;
-    } else if (message instanceof ServerMessage.Executed executed) {
-      return executed.withoutWarning();
-    }
-    return message instanceof TransactionRequest.Resume resume
-        ? resume.withoutLockedRows()
-        : message;
-  }
-
-  private static void checkFits(int length, int version) {
-    if (version == 1 && length > Limits.frameBytesMax(version)) {
-      throw new ProtocolException(
-          "message of "
-              + length
-              + " bytes; version "
-              + version
-              + " of the protocol allows "
-              + Limits.frameBytesMax(version)
-              + ": upgrade the driver and the nodes");
-    }
+  public static void encode(WireWriter out, int requestId, Message message, int version) {
+    encode(out, requestId, message);
   }
 
   /**

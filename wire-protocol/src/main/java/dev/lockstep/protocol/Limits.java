@@ -84,7 +84,7 @@ public final class Limits {
   /**
    * The vendor code, with SQLSTATE 54000, for a write whose log entry would exceed the node's
    * limit. Nothing was changed, and the client may retry in smaller writes. SQLite does not use
-   * this code, and older nodes send 0 instead.
+   * this code.
    */
   public static final int ENTRY_TOO_LARGE = 540_001;
 

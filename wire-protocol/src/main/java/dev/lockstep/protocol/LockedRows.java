@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The rows of one table that a query with SKIP LOCKED has locked. After a failover, the new leader
  * replays the query. This list makes it lock the same rows again, instead of whichever rows are
- * free at that time. Since protocol version 3.
+ * free at that time.
  *
  * @param table the table name in lower case
  * @param keys each row's key, a {@link Long} or a {@link String}; empty if no row was found

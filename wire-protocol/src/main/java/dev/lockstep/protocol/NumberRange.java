@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * A range of values of an SQL sequence, reserved through the Raft log for one request in a
- * transaction. Since protocol version 2.
+ * transaction.
  *
  * @param sequence the sequence name in lower case
  * @param increment the difference between consecutive values

@@ -22,8 +22,6 @@ public record ScriptStep(
     List<LockedRows> lockedRows,
     List<Fetched> fetched,
     SessionSettings settings) {
-  /** The first protocol version in which the steps of a script share the texts that recur. */
-  private static final int SHARED_SQL_VERSION = 5;
 
   private static final int WANTS_KEYS = 1;
   private static final int HAS_NUMBERS = 2;
@@ -88,16 +86,9 @@ public record ScriptStep(
         keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched, SessionSettings.NONE);
   }
 
-  ScriptStep withoutLockedRows() {
-    return new ScriptStep(
-        keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched, settings);
-  }
-
   public void encode(WireWriter out) {
-    if (out.version() >= SHARED_SQL_VERSION) {
-      out.shareSql();
-    }
-    boolean hasSettings = settings.areSentBy(out);
+    out.shareSql();
+    boolean hasSettings = !settings.isEmpty();
     out.writeByte(
         (keys.wanted() ? WANTS_KEYS : 0)
             | (numbers.isEmpty() ? 0 : HAS_NUMBERS)

@@ -85,8 +85,8 @@ public sealed interface ServerMessage extends Message
    * @param connection this connection's number on the node, for {@code Cancel}
    * @param cancelKey the secret that {@code Cancel} must present
    * @param proof the server signature for {@link ScramClient}; empty without a login
-   * @param standardMode whether the database is in the standard SQL mode; false before version 3
-   * @param history the database's history; null before version 5, or if the node names none
+   * @param standardMode whether the database is in the standard SQL mode
+   * @param history the database's history; null if the node names none
    * @param settings the values of the database's settings {@link #DEFAULT_ISOLATION} and {@link
    *     #TIMESTAMPS}; empty in version 6
    */
@@ -113,7 +113,6 @@ public sealed interface ServerMessage extends Message
     private static final int SETTINGS_VERSION = 7;
 
     public Welcome {
-      history = version >= History.VERSION ? history : null;
       settings = version >= SETTINGS_VERSION ? Map.copyOf(settings) : Map.of();
     }
 
@@ -213,7 +212,7 @@ public sealed interface ServerMessage extends Message
       if (version >= SETTINGS_VERSION) {
         Properties.encode(out, new TreeMap<>(settings));
       }
-      if (standardMode || history != null) {
+      if (version >= SETTINGS_VERSION || standardMode || history != null) {
         out.writeBoolean(standardMode);
       }
       if (history != null) {
@@ -232,9 +231,9 @@ public sealed interface ServerMessage extends Message
       Topology topology = Topology.decode(in);
       String proof = in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof");
       Map<String, String> settings = version >= SETTINGS_VERSION ? Properties.decode(in) : Map.of();
-      boolean standardMode = decodeStandardMode(in);
-      History history =
-          version >= History.VERSION && in.remaining() > 0 ? History.decode(in) : null;
+      boolean standardMode =
+          version >= SETTINGS_VERSION ? in.readBoolean() : decodeStandardMode(in);
+      History history = in.remaining() > 0 ? History.decode(in) : null;
       return new Welcome(
           version,
           nodeId,
@@ -251,8 +250,8 @@ public sealed interface ServerMessage extends Message
     }
 
     /**
-     * Reads the flag that says whether the database is in the standard SQL mode. The flag is
-     * omitted if it is false and no history follows.
+     * Reads the flag that says whether the database is in the standard SQL mode. Version 6 omits it
+     * if it is false and no history follows.
      */
     private static boolean decodeStandardMode(WireReader in) {
       if (in.remaining() == 0) {
@@ -312,7 +311,7 @@ public sealed interface ServerMessage extends Message
    *
    * @param appliedIndex the log index of the write, or the last index that the read has seen
    * @param wrote whether the request was a write. In autocommit mode it has then used up its
-   *     sequence number. For a step, nodes up to version 0.3.0 always say false.
+   *     sequence number.
    * @param results one result per statement, including each statement of a multi-statement text
    * @param warning what the application should know about its statements, or the empty text
    */
@@ -324,11 +323,6 @@ public sealed interface ServerMessage extends Message
 
     public Executed(long appliedIndex, boolean wrote, List<StatementResult> results) {
       this(appliedIndex, wrote, results, "");
-    }
-
-    /** Returns a copy without the warning, which protocol versions 1 and 2 cannot encode. */
-    Executed withoutWarning() {
-      return new Executed(appliedIndex, wrote, results);
     }
 
     @Override
@@ -398,13 +392,11 @@ public sealed interface ServerMessage extends Message
    *     from one snapshot that is fresh enough and not after the log index in {@code executed}. The
    *     client then need not wait for the answer to its {@code Commit} or {@code Rollback}
    * @param early whether the request was an early read at READ COMMITTED. It is then no step, and
-   *     only the receipt's clock and seed count. Since protocol version 5
+   *     only the receipt's clock and seed count
    */
   record Stepped(
       Receipt receipt, Executed executed, Failure failure, boolean commitCertain, boolean early)
       implements ServerMessage {
-    /** The first protocol version with the flag {@code commitCertain}. */
-    static final int COMMIT_CERTAIN_VERSION = 4;
 
     private static final int FAILED = 1;
     private static final int HAS_NUMBERS = 2;
@@ -464,20 +456,6 @@ public sealed interface ServerMessage extends Message
       } else {
         executed.encode(out);
       }
-    }
-
-    /** Returns a copy without the fields that the given protocol version lacks. */
-    Stepped inVersion(int version) {
-      if (version >= COMMIT_CERTAIN_VERSION) {
-        return this;
-      } else if (version >= LockedRows.VERSION) {
-        return new Stepped(receipt, executed, failure);
-      }
-      Receipt older = receipt.withLockedRows(List.of());
-      return new Stepped(
-          version == 1 ? older.withNumbers(List.of()) : older,
-          executed == null ? null : executed.withoutWarning(),
-          failure);
     }
 
     static Stepped decode(WireReader in) {

@@ -146,18 +146,6 @@ public final class SessionSettings {
     return bytes + 6L * values.size() + 2;
   }
 
-  /**
-   * Whether a message must carry these settings. An older node refuses the SQL that reads one.
-   *
-   * @throws ProtocolException if the node is older, and would compute with the wrong time zone
-   */
-  boolean areSentBy(WireWriter out) {
-    if (out.version() < VERSION && values.containsKey(TIME_ZONE)) {
-      throw new ProtocolException("the node is too old for SET TIME ZONE");
-    }
-    return !isEmpty() && out.version() >= VERSION;
-  }
-
   public void encode(WireWriter out) {
     Properties.encode(out, values);
   }

@@ -105,7 +105,7 @@ public sealed interface StateRequest extends ClientMessage {
 
   /**
    * Sends the next part of a file from which a database is to be created. The node keeps the file
-   * until the connection closes. Answered by {@code Done}; since version 4.
+   * until the connection closes. Answered by {@code Done}.
    *
    * @param token the file's random name
    * @param checksum the CRC-32C of the file up to the end of this part

@@ -185,13 +185,12 @@ public record StatementCall(String sql, List<Object[]> parameterRows, List<Bound
       types.forEach(type -> type.encode(out));
     }
     out.writeVarInt(parameterRows.size());
-    boolean instantsAsTexts = out.version() < BoundInstant.VERSION && hasTypedValues();
-    if (parameterRows instanceof EncodedRows encoded && !instantsAsTexts) {
+    if (parameterRows instanceof EncodedRows encoded) {
       encoded.encode(out);
       return;
     }
     for (Object[] row : parameterRows) {
-      ParameterCodec.writeRow(out, instantsAsTexts ? BoundInstant.asTexts(row) : row);
+      ParameterCodec.writeRow(out, row);
     }
   }
 
@@ -249,7 +248,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows, List<Bound
   static void encodeAll(WireWriter out, List<StatementCall> calls) {
     out.writeVarInt(calls.size());
     for (StatementCall call : calls) {
-      call.encode(out, out.version() >= BoundType.VERSION);
+      call.encode(out, true);
     }
   }
 

@@ -46,8 +46,6 @@ public record TransactionParameters(
   /** The flag in the mode's byte for {@code certifiesQueries == false}. */
   private static final int UNCERTIFIED_QUERIES = 0x20;
 
-  private static final int UNCERTIFIED_QUERIES_VERSION = 6;
-
   /** Creates the options of a serializable transaction. */
   public TransactionParameters(
       WireTransactionMode mode,
@@ -105,12 +103,11 @@ public record TransactionParameters(
   }
 
   void encode(WireWriter out) {
-    boolean readCommitted = isolation.inVersion(out.version()) == Isolation.READ_COMMITTED;
-    boolean uncertified = !certifiesQueries && out.version() >= UNCERTIFIED_QUERIES_VERSION;
+    boolean readCommitted = isolation == Isolation.READ_COMMITTED;
     out.writeByte(
         mode.code()
             | (readCommitted ? READ_COMMITTED : 0)
-            | (uncertified ? UNCERTIFIED_QUERIES : 0));
+            | (certifiesQueries ? 0 : UNCERTIFIED_QUERIES));
     out.writeVarInt(totalMillisMax);
     out.writeVarInt(idleMillisMax);
     out.writeVarInt(turnMillisMax);

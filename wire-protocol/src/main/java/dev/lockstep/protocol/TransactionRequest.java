@@ -64,7 +64,7 @@ public sealed interface TransactionRequest extends ClientMessage {
    * @param timeoutMillis the timeout of the replay, or 0 for none
    * @param consistency how fresh the snapshot of a read-only transaction must be, together with
    *     {@code appliedIndexMin} and {@code maxStalenessMillis}
-   * @param steps the steps to replay; may be empty for a read-write transaction since version 2
+   * @param steps the steps to replay; may be empty for a read-write transaction
    */
   record Resume(
       SessionId session,
@@ -108,25 +108,6 @@ public sealed interface TransactionRequest extends ClientMessage {
       out.writeVarInt(maxStalenessMillis);
       out.writeVarInt(steps.size());
       steps.forEach(step -> step.encode(out));
-    }
-
-    /**
-     * Returns a copy for protocol versions 1 and 2. The copy omits the rows that each request
-     * locked with SKIP LOCKED, because these versions cannot encode them.
-     */
-    Resume withoutLockedRows() {
-      return new Resume(
-          session,
-          transaction,
-          readOnly,
-          options,
-          clock,
-          seed,
-          timeoutMillis,
-          consistency,
-          appliedIndexMin,
-          maxStalenessMillis,
-          steps.stream().map(ScriptStep::withoutLockedRows).toList());
     }
 
     static Resume decode(WireReader in) {

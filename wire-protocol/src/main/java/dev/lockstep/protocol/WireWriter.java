@@ -22,9 +22,6 @@ public final class WireWriter {
   private boolean counts;
   private int countedBytes;
 
-  /** The protocol version of the peer that will read the output. */
-  private int version = Frame.VERSION;
-
   /** The number of each text of a statement since {@link #shareSql}; null before that call. */
   private Map<String, Integer> sqlNumbers;
 
@@ -54,14 +51,9 @@ public final class WireWriter {
     this.growth = growth;
   }
 
-  /** Writes for a peer of this protocol version from now on. */
-  void speak(int peerVersion) {
-    version = peerVersion;
+  /** Ends {@link #shareSql}, because a frame cannot refer to the texts of an earlier one. */
+  void forgetSharedSql() {
     sqlNumbers = null;
-  }
-
-  int version() {
-    return version;
   }
 
   /**

@@ -24,11 +24,10 @@ final class BoundInstantTest {
   }
 
   @Test
-  void olderNodeGetsTheText() {
+  void batchKeepsItsInstants() {
     StatementCall batch = new StatementCall("?", Collections.nCopies(2, new Object[] {INSTANT}));
     for (StatementCall call : List.of(batch, batch.encoded())) {
-      assertThat(received(call, BoundInstant.VERSION)).isEqualTo(INSTANT);
-      assertThat(received(call, BoundInstant.VERSION - 1)).isEqualTo(INSTANT.text());
+      assertThat(received(call)).isEqualTo(INSTANT);
     }
   }
 
@@ -44,9 +43,8 @@ final class BoundInstantTest {
         .isInstanceOf(ProtocolException.class);
   }
 
-  private static Object received(StatementCall call, int version) {
+  private static Object received(StatementCall call) {
     WireWriter out = new WireWriter();
-    out.speak(version);
     call.encode(out);
     return StatementCall.decode(new WireReader(out.buffer(), 0, out.size()))
         .parameterRows()

@@ -19,25 +19,24 @@ final class BoundTypeTest {
 
   @Test
   void typesStandBeforeTheNumberOfRows() {
-    assertThat(hex(CALL, BoundType.VERSION)).isEqualTo(TYPED);
+    assertThat(hex(CALL)).isEqualTo(TYPED);
     assertThat(decode(TYPED)).containsExactly(CALL);
   }
 
   @Test
-  void anOlderNodeAndTheLogGetOnlyTheValues() {
+  void theLogGetsOnlyTheValues() {
     WireWriter entry = new WireWriter(64, 1024);
     CALL.encode(entry);
 
     assertThat(hex(entry)).isEqualTo(UNTYPED);
-    assertThat(hex(CALL, BoundType.VERSION - 1)).isEqualTo("01" + UNTYPED);
   }
 
   @Test
-  void aCallWithoutAnyTypeIsWrittenAsInOlderVersions() {
+  void aCallWithoutAnyTypeHasNoListOfTypes() {
     StatementCall call =
         new StatementCall("a", CALL.parameterRows(), List.of(BoundType.NONE, BoundType.NONE));
 
-    assertThat(hex(call, BoundType.VERSION)).isEqualTo("01" + UNTYPED);
+    assertThat(hex(call)).isEqualTo("01" + UNTYPED);
   }
 
   @Test
@@ -57,9 +56,8 @@ final class BoundTypeTest {
                 + " JSONB_ARRAY, JSON, JSONB, JSON_ARRAY, OTHER_ARRAY, UNKNOWN");
   }
 
-  private static String hex(StatementCall call, int version) {
+  private static String hex(StatementCall call) {
     WireWriter out = new WireWriter(64, 1024);
-    out.speak(version);
     StatementCall.encodeAll(out, List.of(call));
     return hex(out);
   }

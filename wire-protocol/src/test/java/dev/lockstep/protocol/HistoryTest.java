@@ -94,26 +94,13 @@ final class HistoryTest {
         List.of(
             new AdminResponse.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST),
             new ServerMessage.Welcome(
-                5, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", false, FIRST),
+                6, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", false, FIRST),
             new ServerMessage.Welcome(
-                5, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", true, FIRST))) {
+                6, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", true, FIRST))) {
       byte[] content = ExampleMessages.content(1, message);
 
       assertThat(new String(content, UTF_8)).endsWith("\15a,a,founded,1");
       assertThat(ExampleMessages.decode(message.type(), content).message()).isEqualTo(message);
     }
-  }
-
-  @Test
-  void olderVersionsAreSentNoHistory() {
-    AdminResponse.Members members =
-        new AdminResponse.Members("shop", "a", "shop", 1, "", false, List.of(), FIRST);
-
-    assertThat(members.inVersion(4).history()).isEqualTo(History.of("a"));
-    assertThat(
-            new ServerMessage.Welcome(
-                    4, "n1", "a", "", "", 1, 1, Topology.UNKNOWN, "", false, FIRST)
-                .history())
-        .isNull();
   }
 }

@@ -47,15 +47,15 @@ final class LockedRowsTest {
         List.of(step));
   }
 
-  private static byte[] content(Message message, int version) {
+  private static byte[] content(Message message) {
     WireWriter out = new WireWriter();
-    Frame.encode(out, 1, message, version);
+    Frame.encode(out, 1, message);
     return Arrays.copyOfRange(out.buffer(), Frame.LENGTH_BYTES, out.size());
   }
 
   @Test
   void receiptHasThemBehindItsNumbers() {
-    byte[] content = content(stepped(ROWS), 3);
+    byte[] content = content(stepped(ROWS));
 
     assertThat(HexFormat.of().formatHex(content))
         .isEqualTo(
@@ -72,17 +72,11 @@ final class LockedRowsTest {
 
   @Test
   void resumedStepHasThemBehindItsNumbers() {
-    byte[] content = content(resume(ROWS), 3);
+    byte[] content = content(resume(ROWS));
 
     assertThat(HexFormat.of().formatHex(content))
         .endsWith("01" + "06" + NUMBERS_HEX + ROWS_HEX + "0506" + SEEN_HEX + "00" + "0101530001");
     assertThat(Frame.decodeFromClient(content).message()).isEqualTo(resume(ROWS));
-  }
-
-  @Test
-  void peerOfVersionTwoGetsOnlyTheNumbers() {
-    assertThat(content(stepped(ROWS), 2)).isEqualTo(content(stepped(List.of()), 3));
-    assertThat(content(resume(ROWS), 2)).isEqualTo(content(resume(List.of()), 3));
   }
 
   /** No table, 65 tables, a NULL, a BLOB, and more keys than bytes. */

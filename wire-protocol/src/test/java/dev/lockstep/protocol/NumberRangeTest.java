@@ -18,9 +18,9 @@ final class NumberRangeTest {
         receipt, new ServerMessage.Executed(3, false, List.of(StatementResult.ofCounts(1))), null);
   }
 
-  private static byte[] content(Message message, int version) {
+  private static byte[] content(Message message) {
     WireWriter out = new WireWriter();
-    Frame.encode(out, 1, message, version);
+    Frame.encode(out, 1, message);
     return Arrays.copyOfRange(out.buffer(), Frame.LENGTH_BYTES, out.size());
   }
 
@@ -28,16 +28,10 @@ final class NumberRangeTest {
   void receiptHasThemBehindItsFlags() {
     ServerMessage.Stepped step = stepped(PLAIN.withNumbers(NUMBERS));
 
-    byte[] content = content(step, 2);
+    byte[] content = content(step);
 
     assertThat(HexFormat.of().formatHex(content)).contains("00".repeat(16) + "02" + NUMBERS_HEX);
     assertThat(Frame.decodeFromServer(content).message()).isEqualTo(step);
-  }
-
-  @Test
-  void clientOfTheFirstVersionGetsNone() {
-    assertThat(content(stepped(PLAIN.withNumbers(NUMBERS)), 1))
-        .isEqualTo(content(stepped(PLAIN), 1));
   }
 
   @Test

@@ -27,7 +27,6 @@ import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.protocol.TransactionRequest.Rollback;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.crash.Run;
-import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.maintenance.ClockReset;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Cursors;
@@ -46,6 +45,7 @@ import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.ServingGate;
 import dev.lockstep.server.step.CommitRequests;
 import dev.lockstep.server.step.ConnectionTransactions;
 import dev.lockstep.server.step.EarlyReads;
@@ -58,7 +58,6 @@ import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.RowWaits;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.AccessStatements;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.EnumSet;
 import java.util.List;
@@ -101,12 +100,11 @@ final class Calls {
           MessageType.GET_HISTORY,
           MessageType.GET_STATUS,
           MessageType.GET_MEMBERS,
-          MessageType.CHANGE_MEMBER,
-          MessageType.RESET_CLOCK);
+          MessageType.CHANGE_MEMBER);
 
-  /** The requests with which a client can begin to use a database. */
-  private static final Set<MessageType> FIRST_USES =
-      EnumSet.of(MessageType.OPEN_SESSION, MessageType.EXECUTE, MessageType.CONFIGURE);
+  /** The requests that copy or compare a replica's state, which they can do in any format. */
+  private static final Set<MessageType> OF_THE_STATE =
+      EnumSet.of(MessageType.READ_STATE, MessageType.FIX_STATE, MessageType.READ_CONTENT);
 
   private final SharedComponents shared;
   private final ServedDatabase database;
@@ -221,20 +219,6 @@ final class Calls {
   }
 
   /**
-   * Returns whether the database is new and its log format must be upgraded before this request
-   * runs. Does not block.
-   */
-  boolean needsInitialFormat(ClientMessage message) {
-    return database.initialFormat().isPending()
-        && FIRST_USES.contains(message.type())
-        && database.leads();
-  }
-
-  void raiseInitialFormat() {
-    Blocking.run(database.initialFormat()::raise);
-  }
-
-  /**
    * Chooses whether a request runs on the event loop or on a worker thread. Cheap requests such as
    * Cancel stay on the event loop, so that they work even when all workers are busy.
    */
@@ -256,6 +240,10 @@ final class Calls {
     Failure denied = permissions.refusal(message);
     if (denied != null || OF_THE_NODE.contains(message.type())) {
       return denied;
+    }
+    Failure closed = OF_THE_STATE.contains(message.type()) ? null : ServingGate.refusal(database);
+    if (closed != null || message.type() == MessageType.RESET_CLOCK) {
+      return closed;
     }
     Failure unusable = refusalOfSettings(message);
     if (unusable != null) {
@@ -449,10 +437,7 @@ final class Calls {
       if (plan.writes() && known == null) {
         plan =
             writes.buildIndexes(
-                request,
-                plan,
-                traits,
-                () -> statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT));
+                request, plan, () -> statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT));
       }
       if (plan.writes()) {
         write(request, execute, plan, known == null);
@@ -489,9 +474,7 @@ final class Calls {
    */
   private void write(Request request, Execute execute, Plan plan, boolean mayBlock)
       throws RefusedException {
-    if (!execute.waitsForRows()
-        || !plan.avoidsRowWaits()
-        || database.replica().format() < FirstFormat.ANSWERED_COMMITS) {
+    if (!execute.waitsForRows() || !plan.avoidsRowWaits()) {
       rowWaits.lock(request, execute, plan, foreignKeys, mayBlock);
     } else if (!rowWaits.tryLock(request, execute, plan, foreignKeys, mayBlock)) {
       if (tryAsTransaction(request, execute)) {
@@ -554,13 +537,6 @@ final class Calls {
   }
 
   private ServerMessage configure(Configure configure) {
-    if (!configure.foreignKeys()
-        && database.replica().format() < FirstFormat.WITHOUT_FOREIGN_KEYS) {
-      return new Failure(
-          FailureKind.BUSY,
-          SqlState.NOT_SUPPORTED.code(),
-          "foreign keys can be switched off when all nodes run a version that can do it");
-    }
     foreignKeys = configure.foreignKeys();
     return database.done();
   }

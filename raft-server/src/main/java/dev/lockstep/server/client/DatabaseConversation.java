@@ -156,11 +156,6 @@ final class DatabaseConversation implements Conversation {
       request.answer(refusal);
       return;
     }
-    if (calls.needsInitialFormat(request.message())) {
-      limit(request);
-      whenQuiet(() -> onWorker(request, () -> callOnNewDatabase(request)));
-      return;
-    }
     Plan known = calls.knownPlan(request.message());
     if (known != null && !known.writes()) {
       // The request only reads, so remove the abort handler that checks whether a write was
@@ -194,14 +189,6 @@ final class DatabaseConversation implements Conversation {
         request.answer(Failures.busy("too many requests wait for a thread of this node"));
       }
     });
-  }
-
-  private void callOnNewDatabase(Request request) {
-    try {
-      calls.raiseInitialFormat();
-    } finally {
-      call(request, null);
-    }
   }
 
   /** Executes a request, and ensures that it is answered even if execution throws. */

@@ -2,6 +2,7 @@ package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.scram.ScramVerifier;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.ServingGate;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ final class FirstAdministrator {
 
   private void poll() {
     try {
-      if (!database.leads()) {
+      if (!database.leads() || !ServingGate.isOpen(database)) {
         schedulePoll(POLL_MILLIS);
       } else if (!database.replica().users().hasAdministrator()) {
         make();

@@ -10,6 +10,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.ServingGate;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.file.TableStatistics;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
@@ -117,6 +118,7 @@ public final class AutoAnalyze implements AutoCloseable {
   private boolean isWanted() {
     return database.replica().settings().autoAnalyze()
         && database.leads()
+        && ServingGate.isOpen(database)
         && database.unavailable() == null
         && database.fullDisk().isEmpty();
   }

@@ -9,7 +9,6 @@ import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
@@ -42,11 +41,6 @@ public final class ClockReset {
     LogStatus status = database.log().status();
     if (!status.leads()) {
       return Failures.notLeader(database.topology());
-    }
-    if (database.replica().format() < FirstFormat.SET_CLOCK) {
-      return Failures.statement(
-          SqlState.NOT_IN_PREREQUISITE_STATE,
-          "the clock can be reset when all nodes run a version that can do it");
     }
     long ahead = database.replica().lastClockMillis() - database.clock().now();
     return ahead > DatabaseClock.WAIT_MILLIS_MAX

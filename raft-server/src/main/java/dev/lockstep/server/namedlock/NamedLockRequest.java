@@ -49,9 +49,6 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
 
   private final ViewGuard views;
 
-  /** Whether a deadlock may end a wait for an advisory lock. */
-  private final boolean mayBeVictim;
-
   private final long begun = System.nanoTime();
 
   /**
@@ -83,10 +80,8 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
       Request request,
       PendingWrite.Proposer refusals,
       ViewGuard views,
-      boolean mayBeVictim,
       Function<Boolean, ExecuteCommand> command) {
     this.views = views;
-    this.mayBeVictim = mayBeVictim;
     this.database = database;
     this.proposals = proposals;
     this.waits = waits;
@@ -165,8 +160,8 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
 
   /**
    * Called when an attempt's log entry was applied but had no effect. If the reason is that another
-   * session holds the lock, queues the request for a retry. Otherwise a view or trigger has changed
-   * or, before format 3, the statement was too expensive.
+   * session holds the lock, queues the request for a retry. Otherwise a view or trigger has
+   * changed.
    */
   @Override
   public void returned(Request tried, CommandResult why) {
@@ -199,7 +194,7 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
     if (first) {
       waits.add(busy.name(), this);
       endAfter(busy.waitMillis());
-      if (mayBeVictim && busy.name().startsWith(Advisory.PREFIX)) {
+      if (busy.name().startsWith(Advisory.PREFIX)) {
         waits.watchForDeadlock(busy.name(), this);
       }
     }

@@ -529,9 +529,6 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     timeout.cancel(false);
     conversation = greeting.conversation();
     state = State.OPEN;
-    if (greeting.answer() instanceof ServerMessage.Welcome welcome) {
-      output.speak(welcome.version());
-    }
     memory = handshake.database().requests();
     results = handshake.database().service().results();
     assembler.allowLargeFrames(memory);

@@ -1,6 +1,5 @@
 package dev.lockstep.server.net;
 
-import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.request.MemoryBudget;
 import io.netty.buffer.ByteBuf;
@@ -26,7 +25,6 @@ final class ClientOutput {
   private final Executor eventLoop;
   private final DirectWrite direct;
   private boolean unflushed;
-  private volatile int version = Frame.OLDEST_VERSION;
 
   ClientOutput(
       ChannelHandlerContext context,
@@ -57,11 +55,6 @@ final class ClientOutput {
     return bytes;
   }
 
-  /** Sets the protocol version negotiated with the client. */
-  void speak(int agreed) {
-    version = agreed;
-  }
-
   void send(int requestId, ServerMessage message) {
     write(requestId, message, 0);
     context.flush();
@@ -80,7 +73,7 @@ final class ClientOutput {
     }
     ByteBuf frame;
     try {
-      frame = encoder.encode(context.alloc(), requestId, message, version);
+      frame = encoder.encode(context.alloc(), requestId, message);
     } catch (RuntimeException | Error e) {
       results.release(heldBytes);
       throw e;
@@ -104,8 +97,7 @@ final class ClientOutput {
    *     answer
    */
   ByteBuffer prepareDirectly(int requestId, ServerMessage answer) {
-    ByteBuffer frame =
-        direct.isFree() ? ReplyEncoder.encodeSmall(requestId, answer, version) : null;
+    ByteBuffer frame = direct.isFree() ? ReplyEncoder.encodeSmall(requestId, answer) : null;
     return frame != null && direct.borrow() ? frame : null;
   }
 
@@ -150,7 +142,7 @@ final class ClientOutput {
 
   /** Sends a final message, and then shuts down the connection's output. */
   void sendLast(int requestId, ServerMessage last) {
-    ByteBuf frame = encoder.encode(context.alloc(), requestId, last, version);
+    ByteBuf frame = encoder.encode(context.alloc(), requestId, last);
     direct.runOrDefer(() -> sendLast(frame));
   }
 

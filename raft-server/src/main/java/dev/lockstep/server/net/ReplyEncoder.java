@@ -52,9 +52,9 @@ final class ReplyEncoder {
   /**
    * Encodes a message into a new buffer, which the caller must release.
    *
-   * @throws ProtocolException if the message does not fit a frame of this protocol version
+   * @throws ProtocolException if the message does not fit a frame
    */
-  ByteBuf encode(ByteBufAllocator allocator, int requestId, ServerMessage message, int version) {
+  ByteBuf encode(ByteBufAllocator allocator, int requestId, ServerMessage message) {
     writer.reset();
     long bytes = sizeOf(message);
     if (bytes > KEPT_BYTES_MAX) {
@@ -62,7 +62,7 @@ final class ReplyEncoder {
       writer = newWriter((int) Math.min(bytes + BESIDE_ROWS_BYTES, FRAME_BYTES_MAX));
     }
     try {
-      Frame.encode(writer, requestId, message, version);
+      Frame.encode(writer, requestId, message);
     } catch (ProtocolException e) {
       writer = newWriter();
       throw e;
@@ -78,10 +78,10 @@ final class ReplyEncoder {
   }
 
   /** Encodes a small message, or returns null if it is too large. Thread-safe. */
-  static ByteBuffer encodeSmall(int requestId, ServerMessage message, int version) {
+  static ByteBuffer encodeSmall(int requestId, ServerMessage message) {
     WireWriter out = new WireWriter((int) sizeOf(message) + 256, 2 * BESIDE_ROWS_BYTES);
     try {
-      Frame.encode(out, requestId, message, version);
+      Frame.encode(out, requestId, message);
       return ByteBuffer.wrap(out.buffer(), 0, out.size());
     } catch (ProtocolException tooLarge) {
       return null;

@@ -87,10 +87,6 @@ public final class Proposals {
                   + " are allowed; write less in one batch or transaction");
     } else if (!status.leads()) {
       refusal = Failures.notLeader(database.topology());
-    } else if (entry.length > Command.FORMAT_1_BYTES_MAX && database.replica().format() == 1) {
-      refusal =
-          Failures.entryTooLarge(
-              "more than 16 MiB can be written when all nodes run a version that can do it");
     } else if (full != null) {
       refusal = full;
     } else if (!admission.tryAcquire(entry.length)) {

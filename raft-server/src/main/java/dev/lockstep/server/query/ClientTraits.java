@@ -1,12 +1,10 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.protocol.Advisory;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionSettings;
-import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.ZoneNames;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.SessionContext;
@@ -14,7 +12,6 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.value.SessionZone;
@@ -54,11 +51,6 @@ public final class ClientTraits {
 
   private volatile Translating translating;
 
-  /** Whether the client resends a statement after {@link SqlModes#SCHEMA_CHANGED}. */
-  private final boolean resends;
-
-  private final boolean handlesDeadlocks;
-
   /**
    * @throws dev.lockstep.protocol.ProtocolException if the client's time zone or settings are
    *     malformed
@@ -80,13 +72,6 @@ public final class ClientTraits {
         new SessionContext(
             settings.get(SessionSettings.TIME_ZONE) == null ? null : localtime, settings);
     this.latest = new Resolved(SessionSettings.NONE, first);
-    this.resends = hello.versionMax() >= SqlModes.VERSION;
-    this.handlesDeadlocks = hello.versionMax() >= Advisory.DEADLOCK_VERSION;
-  }
-
-  /** Whether the client rolls back its transaction if a wait for an advisory lock gets 40P01. */
-  public boolean handlesDeadlocks() {
-    return handlesDeadlocks;
   }
 
   /** Returns what decides the translation of a session's texts. */
@@ -156,32 +141,7 @@ public final class ClientTraits {
 
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
-    SessionContext session = session(plan.settings());
-    return PlanCommands.of(
-        plan,
-        maxRows,
-        isAgreed() ? session : new SessionContext(null, session.settings()),
-        database.replica().format(),
-        resends);
-  }
-
-  /**
-   * Returns a retryable failure if the plan uses the client's time zone but not all nodes support
-   * time zones yet; otherwise null. Applies to writes and to requests within a transaction.
-   */
-  public Failure refusal(Plan plan) {
-    return localtime == null || isAgreed() || !plan.namesZone()
-        ? null
-        : new Failure(
-            FailureKind.BUSY,
-            SqlState.NOT_SUPPORTED.code(),
-            "localtime is always UTC until all nodes run a version that can do more; with the"
-                + " property localtime=UTC the driver wants no more");
-  }
-
-  /** Whether the cluster's log format can store time zones. */
-  private boolean isAgreed() {
-    return database.replica().format() >= FirstFormat.LOCAL_TIME;
+    return PlanCommands.of(plan, maxRows, session(plan.settings()), database.replica().format());
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

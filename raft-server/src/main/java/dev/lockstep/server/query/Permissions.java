@@ -16,11 +16,9 @@ import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
@@ -236,7 +234,7 @@ public final class Permissions {
    */
   boolean allowAtOnce(List<Analysis> analyses) {
     Rights rights = rights();
-    if (rights == null || mode.isLockedOut() || lacksFormat(analyses)) {
+    if (rights == null || mode.isLockedOut()) {
       return false;
     }
     if (rights.isSuperuser()) {
@@ -270,10 +268,6 @@ public final class Permissions {
           if (DatabaseSettings.isOfCluster(statement.sql())) {
             checkInFirstDatabase(DatabaseSettings.REPLACE_COPIES_AFTER);
           }
-        } else if (statement.kind() == StatementKind.DDL
-            && FeedStatement.isMeantBy(statement.sql())) {
-          checkFormat("a feed", FirstFormat.FEEDS);
-          checkFormat("a feed with EXCEPT", FeedStatement.formatOf(statement.sql()));
         } else if (statement.access() != null) {
           checkFirstHasUsers();
           checkNodesCanLogIn();
@@ -372,38 +366,22 @@ public final class Permissions {
         && caller.user().equals(statement.access().user());
   }
 
-  /**
-   * Returns whether any statement is DDL for a change feed while the cluster's log format is still
-   * too old for change feeds.
-   */
-  private boolean lacksFormat(List<Analysis> analyses) {
-    return database.replica().format() < FirstFormat.FEEDS
-        && analyses.stream()
-            .flatMap(analysis -> analysis.statements().stream())
-            .anyMatch(statement -> FeedStatement.isMeantBy(statement.sql()));
-  }
-
   private void checkInFirstDatabase(String statement) throws RefusedException {
     if (!database.isFirst()) {
       throw refused(
           SqlState.NOT_IN_PREREQUISITE_STATE.code(),
           statement + " needs a connection to the cluster's first database");
     }
-    checkFormat(statement, FirstFormat.FURTHER_DATABASES);
   }
 
   private void checkFormat(String feature, int format) throws RefusedException {
-    int agreed = database.replica().format();
-    if (agreed < format) {
-      String why =
+    if (database.replica().format() < format) {
+      throw refused(
+          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
           feature
               + " is available when all members run a version that reads format "
               + format
-              + "; 'lockstep status' says which do not";
-      // A new cluster has format 1 until all its members have answered, so the client must retry.
-      throw agreed == 1
-          ? new RefusedException(Failures.formatNotAgreed(why))
-          : refused(SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);
+              + "; 'lockstep status' says which do not");
     }
   }
 

@@ -5,11 +5,9 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.transaction.StepCost;
-import dev.lockstep.sql.facts.bytecode.DateUse;
 import dev.lockstep.sql.facts.bytecode.PairwiseCalls;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
-import dev.lockstep.sql.legacy.PortableCasts;
 import dev.lockstep.sql.pipeline.PlanReport;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -17,7 +15,6 @@ import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.pipeline.statement.WaitClause;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
@@ -83,21 +80,6 @@ public record Plan(
           : new StatementCall(
               PlanReport.query(reader, room, analyzed, call.parameterRows().get(0), notes));
     }
-
-    private Statement withPortableCasts() {
-      // DDL would store the replacement, and a row lock has SQL of its own.
-      if (analyzed.kind() == StatementKind.DDL || analyzed.lock() != null) {
-        return this;
-      }
-      String sql = PortableCasts.of(call.sql());
-      return sql.equals(call.sql())
-          ? this
-          : new Statement(
-              new StatementCall(sql, call.parameterRows()),
-              analyzed.withSql(sql),
-              tableDigest,
-              textUpdates);
-    }
   }
 
   /** Whether the planned statements run in autocommit mode or within a transaction. */
@@ -113,21 +95,11 @@ public record Plan(
    * plain queries need none: a transaction reaches the log only with a write or a row lock, whose
    * digest covers them.
    */
-  public int guard(int agreedFormat) {
-    if (catalogDigest != 0 && agreedFormat >= FirstFormat.CATALOG_DIGEST) {
+  public int guard() {
+    if (catalogDigest != 0) {
       return catalogDigest;
     }
     return writes || rowLock() != null ? schemaDigest : 0;
-  }
-
-  /** Returns this plan without the casts that replicas lack in the given format, where possible. */
-  public Plan forFormat(int agreedFormat) {
-    if (agreedFormat >= FirstFormat.VALUE_FUNCTIONS) {
-      return this;
-    }
-    List<Statement> portable = statements.stream().map(Statement::withPortableCasts).toList();
-    return new Plan(
-        portable, writes, usesSession, schemaVersion, schemaDigest, catalogDigest, settings);
   }
 
   /**
@@ -267,11 +239,6 @@ public record Plan(
     return rows <= KeyedInsert.ROWS_MAX
         || (insert.analyzed().returnsRows()
             && rows * (insert.call().parameterCount() + 1) <= KeyedInsert.VALUES_MAX);
-  }
-
-  /** Whether any statement refers to the client's time zone. */
-  boolean namesZone() {
-    return statements.stream().anyMatch(statement -> statement.analyzed().dates() == DateUse.NAMED);
   }
 
   /** Returns whether the plan acquires or releases named locks. Such a plan does nothing else. */

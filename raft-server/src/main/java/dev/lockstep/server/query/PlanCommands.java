@@ -8,7 +8,6 @@ import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.query.Plan.Statement;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.syntax.text.StatementKind;
@@ -23,21 +22,12 @@ final class PlanCommands {
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param session the client's session, of which each statement gets what it can read
-   * @param guardsDefinitions whether translated DDL is refused if its table changes first
    */
   static List<StatementCommand> of(
-      Plan plan,
-      long maxRows,
-      SessionContext session,
-      int agreedFormat,
-      boolean guardsDefinitions) {
+      Plan plan, long maxRows, SessionContext session, int agreedFormat) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
-    boolean storesCatalog = agreedFormat >= FirstFormat.STORED_CATALOG;
-    int roomForTexts =
-        agreedFormat < FirstFormat.WRITTEN_TEXTS
-            ? 0
-            : Limits.STATEMENTS_MAX - requiredCount(statements);
+    int roomForTexts = Limits.STATEMENTS_MAX - requiredCount(statements);
     boolean definesSettingReader = definesSettingReader(statements);
     for (Statement statement : statements) {
       StatementCommand command =
@@ -47,17 +37,16 @@ final class PlanCommands {
                   rows(statement.analyzed()),
                   maxRows,
                   neededBy(statement.analyzed(), session, definesSettingReader))
-              .withPlain(statement.analyzed().plain() || agreedFormat < FirstFormat.MARKS);
-      boolean guarded = guardsDefinitions || command.kind() != StatementCommand.Kind.DEFINITION;
-      commands.add(command.withTableDigest(guarded ? statement.tableDigest() : 0, agreedFormat));
+              .withPlain(statement.analyzed().plain());
+      commands.add(command.withTableDigest(statement.tableDigest(), agreedFormat));
       for (String update : statement.textUpdates()) {
-        if (ObjectTable.isUpdate(update) ? storesCatalog : roomForTexts-- > 0) {
+        if (ObjectTable.isUpdate(update) || roomForTexts-- > 0) {
           commands.add(
               new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
         }
       }
     }
-    int guard = plan.guard(agreedFormat);
+    int guard = plan.guard();
     if (guard != 0) {
       commands.set(0, commands.get(0).withSchemaDigest(guard));
     }

@@ -232,7 +232,7 @@ public final class Failures {
 
   /**
    * Returns the failure for a feature that needs a newer log format than the cluster currently
-   * uses. The failure is retryable, because a new cluster upgrades its log format within seconds.
+   * uses. The failure is retryable, because the format rises once the last member is upgraded.
    */
   public static Failure formatNotAgreed(String why) {
     return new Failure(FailureKind.BUSY, SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);

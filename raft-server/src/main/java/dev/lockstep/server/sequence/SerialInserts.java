@@ -16,7 +16,6 @@ import dev.lockstep.sql.facts.rows.SerialInsert.Keys;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.routine.Op;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
@@ -58,7 +57,6 @@ public final class SerialInserts {
     SerialInserts found = new SerialInserts();
     if (!plan.writes()
         || active.definesSchema()
-        || database.replica().format() < FirstFormat.SERIAL_KEYS
         || !database.replica().access().schema().isStandard()) {
       return found;
     }

@@ -13,7 +13,6 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.write.Outcomes;
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.function.Supplier;
 
 /**
@@ -37,12 +36,6 @@ record AutocommitSteps(
       throw new RefusedException(Failures.sessionRequired());
     }
     Outcomes.requireSequence(execute.sequence());
-    if (database.replica().format() < FirstFormat.ANSWERED_COMMITS) {
-      throw new RefusedException(
-          Failures.formatNotAgreed(
-              "this routine is available in autocommit mode when all members run a version that"
-                  + " can run it"));
-    }
     outcomes.stepsBegin(request);
     try {
       attempts(request, execute, begin);

@@ -25,7 +25,6 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.value.ClockValue;
 import java.nio.file.Path;
@@ -295,7 +294,7 @@ public final class ConnectionTransactions {
               case OPTIMISTIC -> TransactionMode.OPTIMISTIC;
             },
             foreignKeys,
-            limits(options).inFormat(database.replica().format()),
+            limits(options),
             options.isolation(),
             // An optimistic transaction takes no locks that it could rely on.
             options.certifiesQueries()
@@ -304,8 +303,7 @@ public final class ConnectionTransactions {
     ActiveTransaction active = database.transactions().begin(start);
 
     LargeResults results = new LargeResults(spooled, this::newSpool);
-    if (options.resultBytesMax() == TransactionParameters.ANY_SIZE
-        && database.replica().format() >= FirstFormat.RESULTS_OF_ANY_SIZE) {
+    if (options.resultBytesMax() == TransactionParameters.ANY_SIZE) {
       active.statements().allowAnySize(results::sink);
     }
     return new OpenTransaction(number, start, active, results, new PermittedWrites(permissions));

@@ -35,7 +35,6 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.pipeline.statement.RowLock;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -121,7 +120,7 @@ final class StepAttempts {
     if (isSystemQuery(plan, active)) {
       return runSystemQuery(execute, plan, transaction, query);
     }
-    writes.check(plan, traits);
+    writes.check(plan);
     SerialInserts serial = SerialInserts.of(plan, active, database);
     if (sequences.reserveKeys(serial)) {
       request.enter(interrupt);
@@ -132,10 +131,6 @@ final class StepAttempts {
     List<StatementCommand> commands =
         StatementCommand.withNumbers(
             serial.rewrite(traits.commands(plan, execute.maxRows())), numbers);
-    if (StatementCommand.format(commands) > database.replica().format()) {
-      return Failures.formatNotAgreed(
-          "nextval() is available when all members run a version that has it");
-    }
     if (plan.isOfTheNode()) {
       CommandResult asked = active.statements().ask(commands);
       return answer(active.seenIndex(), asked);
@@ -225,9 +220,6 @@ final class StepAttempts {
               ? NodeValueRule.PLACEHOLDER
               : StatementCommand.withNumbers(
                   serial.rewrite(traits.commands(plan, step.maxRows())), step.numbers());
-      if (!step.numbers().isEmpty() && database.replica().format() < FirstFormat.NEXTVAL) {
-        return false;
-      }
       isPlaceholder = plan.joinsSystemTables();
       KeyedStep keyed =
           given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());

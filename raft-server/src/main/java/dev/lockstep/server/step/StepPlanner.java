@@ -86,7 +86,7 @@ final class StepPlanner {
     if (!plan.writes()) {
       int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
       schema.plan(analyzer, translator, used, translationOf(plan));
-    } else if (plan.guard(database.replica().format()) != 0) {
+    } else if (plan.guard() != 0) {
       schema.plan(analyzer, translator, version, translationOf(plan));
     }
     Map<String, RowLock> locks = plan.routineLocks();
@@ -145,12 +145,11 @@ final class StepPlanner {
               statement.tableDigest(),
               statement.textUpdates());
     }
-    return new Translation(calls, hash, plan.guard(database.replica().format()), plan.writes());
+    return new Translation(calls, hash, plan.guard(), plan.writes());
   }
 
   private Plan planOf(Execute execute, List<Analysis> analyses) throws RefusedException {
-    return Planner.of(execute, analyses, Plan.Purpose.TRANSACTION, traits)
-        .forFormat(database.replica().format());
+    return Planner.of(execute, analyses, Plan.Purpose.TRANSACTION, traits);
   }
 
   /**

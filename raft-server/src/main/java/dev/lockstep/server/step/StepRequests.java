@@ -123,7 +123,7 @@ public final class StepRequests {
       return null;
     }
     permissions.check(List.of(earlyPlan.analysis()));
-    writes.check(plan, traits);
+    writes.check(plan);
     if (query != null) {
       return sequences.answer(query);
     }

@@ -12,11 +12,9 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.BitSet;
@@ -171,7 +169,6 @@ final class Committer {
       locks.rows.bypassOthers(steps);
     } while (uncertified.exist() && !locks.rows.seal());
     List<Step> script = leaderSteps.scriptOf(steps);
-    boolean hasBudget = context.replica.format() == FirstFormat.OPERATION_BUDGETS;
     TransactionCommand command =
         new TransactionCommand(
             context.database,
@@ -180,7 +177,7 @@ final class Committer {
             start.clock(),
             start.seed(),
             /* seenIndex= */ 0,
-            hasBudget ? OperationBudget.afterSteps(steps.operations()) : fuel(),
+            fuel(),
             start.foreignKeys(),
             script,
             steps.schema.triggerDigest(),

@@ -5,7 +5,6 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StatementCheck;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.pipeline.SqliteCompiler;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -48,10 +47,7 @@ final class SchemaRecheck implements StatementCheck {
     compiler = compiler == null ? new SqliteCompiler(connection.writer().connection()) : compiler;
     try {
       // DDL counts as plain, also where a translated ALTER TABLE checks its rows with a PRAGMA.
-      boolean plain =
-          statement.plain()
-              && statement.kind() != Kind.DEFINITION
-              && connection.hasAgreedOn(FirstFormat.MARKS);
+      boolean plain = statement.plain() && statement.kind() != Kind.DEFINITION;
       for (String text : RoutineProgram.textsIn(sql)) {
         compiler.recheck(text, plain);
       }

@@ -6,7 +6,6 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.legacy.OperationBudget;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.function.Predicate;
@@ -170,8 +169,7 @@ public final class WriteTrial implements AutoCloseable {
                 OperationBudget.afterTrial(transaction.operations()));
     ExecuteCommand tried =
         command
-            .withOperationsMax(
-                context.replica.format() >= FirstFormat.OPERATION_BUDGETS ? operationsMax : 0)
+            .withOperationsMax(operationsMax)
             .withTriggerDigest(transaction.committer().triggerDigest());
     transaction
         .committer()

@@ -10,7 +10,6 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.ddl.hint.Hints;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.index.BuildProgress;
@@ -104,7 +103,6 @@ public final class ConcurrentIndexes {
 
   private boolean asksForBuild(Plan plan) {
     return plan.statements().get(0).analyzed().mode().warnings().contains(Hints.NOT_CONCURRENT)
-        && database.replica().format() >= FirstFormat.INDEX_BUILDS
         && indexesOf(plan).size() == plan.statements().size();
   }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.ObjectArrays;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.keys.RowidAllocator;
@@ -206,8 +205,7 @@ final class KeyFloors {
     try {
       // A trial run adds a budget to the entry, so measure the entry with the largest budget.
       int bytes = write.withOperationsMax(Long.MAX_VALUE).encode().length;
-      return bytes <= database.limits().writeBytesMax()
-          && (bytes <= Command.FORMAT_1_BYTES_MAX || database.replica().format() > 1);
+      return bytes <= database.limits().writeBytesMax();
     } catch (ProtocolException | OutOfMemoryError tooLarge) {
       return false;
     }

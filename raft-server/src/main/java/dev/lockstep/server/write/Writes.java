@@ -38,9 +38,7 @@ import dev.lockstep.server.sequence.SequenceAllocator;
 import dev.lockstep.server.sequence.SequenceCache;
 import dev.lockstep.server.sequence.SequenceCachingBarrier;
 import dev.lockstep.server.share.Resource;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.function.FormatGate;
-import dev.lockstep.sql.runtime.function.ValueFunctions;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.util.List;
 import java.util.Map;
@@ -145,15 +143,14 @@ public final class Writes implements AutoCloseable {
    * Does the long part of a CREATE INDEX CONCURRENTLY, and returns the plan to {@link #execute}.
    * Returns any other plan at once. Blocks.
    */
-  public Plan buildIndexes(
-      Request request, Plan plan, ClientTraits traits, ConcurrentIndexes.Planning planning)
+  public Plan buildIndexes(Request request, Plan plan, ConcurrentIndexes.Planning planning)
       throws RefusedException {
     return indexes.prepare(
         request,
         plan,
         planning,
         () -> {
-          check(plan, traits);
+          check(plan);
           RefusedException.throwIfAny(room.refusal());
         });
   }
@@ -174,13 +171,12 @@ public final class Writes implements AutoCloseable {
       throws RefusedException {
     SequenceUpdate.Query query = queryOfNumber(plan);
     if (query == null) {
-      Plan agreed = plan.forFormat(database.replica().format());
-      write(request, execute, agreed, traits, foreignKeys, mayBlock);
+      write(request, execute, plan, traits, foreignKeys, mayBlock);
       return;
     }
     if (query.counter() != null) {
       database.requireLeader();
-      check(plan, traits);
+      check(plan);
       request.park(why -> outcomes.notDone(request, why));
       draws.takeKey(
           query,
@@ -223,7 +219,7 @@ public final class Writes implements AutoCloseable {
       throw new RefusedException(Failures.sessionRequired());
     }
     Outcomes.requireSequence(execute.sequence());
-    check(plan, traits);
+    check(plan);
     List<StatementCommand> statements = traits.commands(plan, execute.maxRows());
     statements.forEach(each -> draws.serialKeys().returnSpareKeys(each.call().sql()));
     SchemaStamp schema = database.replica().access().schema();
@@ -243,7 +239,6 @@ public final class Writes implements AutoCloseable {
               request,
               outcomes,
               views,
-              traits.handlesDeadlocks(),
               waits -> command(execute, plan, statements, foreignKeys, waits))
           .tryAgain();
       return;
@@ -270,21 +265,10 @@ public final class Writes implements AutoCloseable {
    * Rejects statements that would grow a full database, or that need a newer log format than the
    * cluster has agreed on.
    */
-  public void check(Plan plan, ClientTraits traits) throws RefusedException {
+  public void check(Plan plan) throws RefusedException {
     Failure full = size.refusal();
-    RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : traits.refusal(plan));
-    if (database.replica().format() < FirstFormat.VALUE_FUNCTIONS
-        && plan.statements().stream()
-            .anyMatch(each -> ValueFunctions.areCalledBy(each.call().sql()))) {
-      throw new RefusedException(
-          Failures.formatNotAgreed(
-              "conversions, REGEXP and gen_random_uuid() are available when all members run a"
-                  + " version that has them"));
-    }
-    if (database.replica().format() < FirstFormat.PROGRAMS && plan.hasProgram()) {
-      throw new RefusedException(
-          Failures.formatNotAgreed(
-              "routines and DO are available when all members run a version that has them"));
+    if (full != null && plan.mayGrow()) {
+      throw new RefusedException(full);
     }
     for (Plan.Statement each : plan.statements()) {
       String feature = FormatGate.newFeatureIn(each.call().sql(), database.replica().format());
