@@ -37,14 +37,10 @@ final class ClientInfo {
    */
   String get(String name) throws SQLException {
     if (ConnectionProperty.SQL_MODE.name().equals(name)) {
-      if (!connection.isStandardMode()) {
-        // Send a dummy request, so that the connection notices if the database's SQL mode has
-        // changed.
-        connection.client().describe("", 0, connection.isReadOnlyMode());
-      }
       return connection.isStandardMode() ? "standard" : "sqlite";
-    } else if (ConnectionProperty.REAL_SCHEMAS.name().equals(name)) {
-      return String.valueOf(connection.transactions().hasRealSchemas());
+    } else if ("realSchemas".equals(name)) {
+      // Flyway's plug-in of 0.5.0 decides by this which schemas it cleans.
+      return String.valueOf(connection.isStandardMode());
     }
     return ConnectionProperty.TIME_ZONE.name().equals(name)
         ? connection.moments().zone().getId()

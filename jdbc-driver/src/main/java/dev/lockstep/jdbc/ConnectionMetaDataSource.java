@@ -18,9 +18,6 @@ import java.util.List;
 
 /** Adapts a connection to the interface that the database metadata needs. */
 final class ConnectionMetaDataSource implements MetaDataSource {
-  /** The first protocol version whose nodes have stored routines. */
-  private static final int ROUTINES_PROTOCOL = 4;
-
   private final LockstepConnection connection;
 
   ConnectionMetaDataSource(LockstepConnection connection) {
@@ -55,7 +52,7 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   @Override
   public String url() {
     ConnectionSettings settings = connection.settings();
-    return settings.isPostgresql()
+    return settings.isStandardMode()
         ? ConnectionUrl.forPgjdbc(settings.nodes(), database())
         : settings.url();
   }
@@ -92,7 +89,7 @@ final class ConnectionMetaDataSource implements MetaDataSource {
 
   @Override
   public boolean hasRoutines() {
-    return isStandardMode() && connection.client().welcome().version() >= ROUTINES_PROTOCOL;
+    return isStandardMode();
   }
 
   @Override

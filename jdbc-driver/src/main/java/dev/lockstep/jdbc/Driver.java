@@ -35,7 +35,7 @@ public final class Driver implements java.sql.Driver {
       return null;
     }
     int loginTimeoutMillis = Math.min(DriverManager.getLoginTimeout(), 86_400) * 1_000;
-    return LockstepConnection.open(ConnectionUrl.parse(url, info), loginTimeoutMillis);
+    return Connector.open(ConnectionUrl.parse(url, info), loginTimeoutMillis);
   }
 
   @Override

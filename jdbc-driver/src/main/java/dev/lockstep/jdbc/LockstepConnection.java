@@ -3,7 +3,6 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
-import dev.lockstep.jdbc.client.ReplicaOptions;
 import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.config.ConnectionSettings;
 import dev.lockstep.jdbc.error.DriverSqlState;
@@ -56,8 +55,7 @@ final class LockstepConnection extends UnsupportedConnection
   private final SessionTransactions transactions;
   private final ConnectionWarnings warnings = new ConnectionWarnings();
   private final Savepoints savepoints = new Savepoints(this);
-  private final LazySideConnection side = new LazySideConnection(this);
-  private final ConnectionSchema schema = new ConnectionSchema(this);
+
   private final ClientInfo clientInfo;
   private final Map<String, Class<?>> dataTypes = new HashMap<>();
   private int defaultFetchSize;
@@ -79,39 +77,9 @@ final class LockstepConnection extends UnsupportedConnection
     }
   }
 
-  /**
-   * Opens a connection.
-   *
-   * @param loginTimeoutMillis the login timeout of the DriverManager or data source, or 0 for none
-   */
-  static LockstepConnection open(ConnectionSettings settings, int loginTimeoutMillis)
-      throws SQLException {
-    ReplicaOptions replica = RequestedReplica.of(settings);
-    LockstepConnection connection =
-        new LockstepConnection(
-            settings, ClusterClient.connect(settings.clientOptions(loginTimeoutMillis)));
-    try {
-      if (replica != null) {
-        connection.client.useReplica(replica);
-      }
-      RequestedMode.establish(connection);
-      connection.schema.establish(settings.searchPath());
-      connection.runOpeningStatements();
-      return connection;
-    } catch (SQLException | RuntimeException | Error e) {
-      connection.close();
-      throw e;
-    }
-  }
-
   @Override
   public boolean isStandardMode() {
-    return client.welcome().standardMode();
-  }
-
-  @Override
-  public boolean isPostgresql() {
-    return settings.isPostgresql();
+    return settings.isStandardMode();
   }
 
   @Override
@@ -126,11 +94,10 @@ final class LockstepConnection extends UnsupportedConnection
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
     clientInfo.reset();
     defaultFetchSize = settings.get(ConnectionProperty.DEFAULT_ROW_FETCH_SIZE);
-    schema.reset();
     clearWarnings();
   }
 
-  private void runOpeningStatements() throws SQLException {
+  void runOpeningStatements() throws SQLException {
     for (String sql : settings.openingStatements()) {
       try (Statement statement = createStatement()) {
         statement.execute(sql);
@@ -382,7 +349,7 @@ final class LockstepConnection extends UnsupportedConnection
     return isolation().jdbcLevel();
   }
 
-  /** Accepts every level, but has an effect only with the property {@code isolation}. */
+  /** Accepts every level, but has no effect with {@code isolation=alwaysSerializable}. */
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
     checkNoTransaction("the isolation level");
@@ -408,7 +375,6 @@ final class LockstepConnection extends UnsupportedConnection
   @Override
   public void close() {
     client.close();
-    side.close();
   }
 
   @Override
@@ -431,7 +397,6 @@ final class LockstepConnection extends UnsupportedConnection
     }
     // Aborting does not block, so the executor is not needed.
     client.abort();
-    side.abort();
   }
 
   @Override
@@ -453,24 +418,17 @@ final class LockstepConnection extends UnsupportedConnection
   public DatabaseMetaData getMetaData() throws SQLException {
     checkOpen();
     ConnectionMetaDataSource source = new ConnectionMetaDataSource(this);
-    return hasPostgresCatalog()
-        ? new PostgresMetaData(source)
-        : new LockstepDatabaseMetaData(source);
-  }
-
-  /** With {@code sqlMode=any}, even PostgreSQL's dialect may meet a database in SQLite's mode. */
-  private boolean hasPostgresCatalog() {
-    return isPostgresql() && isStandardMode();
+    return isStandardMode() ? new PostgresMetaData(source) : new LockstepDatabaseMetaData(source);
   }
 
   /**
-   * Returns the database in PostgreSQL's dialect. Otherwise returns null: in SQLite, Liquibase
-   * would take the database's name for a schema, and find no tables.
+   * Returns the database, or null in SQLite's kind: there, Liquibase would take the database's name
+   * for a schema, and find no tables.
    */
   @Override
   public String getCatalog() throws SQLException {
     checkOpen();
-    return hasPostgresCatalog() ? client.database() : null;
+    return isStandardMode() ? client.database() : null;
   }
 
   /** Refuses another database, whose writes would go to this one. Ignores all other names. */
@@ -486,16 +444,15 @@ final class LockstepConnection extends UnsupportedConnection
   @Override
   public String getSchema() throws SQLException {
     checkOpen();
-    return hasPostgresCatalog() || transactions.hasRealSchemas() ? schema.name() : SCHEMA;
+    return isStandardMode() ? ConnectionSchema.of(this) : SCHEMA;
   }
 
   @Override
   public void setSchema(String name) throws SQLException {
     checkOpen();
-    boolean isSynonym = "public".equalsIgnoreCase(name) && isStandardMode();
-    if (hasPostgresCatalog() || transactions.hasRealSchemas()) {
-      schema.set(name);
-    } else if (name != null && !name.isEmpty() && !name.equalsIgnoreCase(SCHEMA) && !isSynonym) {
+    if (isStandardMode()) {
+      ConnectionSchema.set(this, name);
+    } else if (name != null && !name.isEmpty() && !name.equalsIgnoreCase(SCHEMA)) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "there is no schema '" + name + "': the only one is " + SCHEMA);
     }
@@ -593,8 +550,7 @@ final class LockstepConnection extends UnsupportedConnection
   public <T> T unwrap(Class<T> type) throws SQLException {
     if (isReplica(type)) {
       return type.cast(client.replica());
-    } else if (type == SideConnection.class) {
-      return type.cast(side);
+
     } else if (PgConnectionAdapter.implementsType(type)) {
       return asPgConnection(type);
     }
@@ -606,17 +562,15 @@ final class LockstepConnection extends UnsupportedConnection
   @Override
   public boolean isWrapperFor(Class<?> type) {
     return type == RawConnection.class
-        || type == SideConnection.class
         || isReplica(type)
-        || (PgConnectionAdapter.implementsType(type)
-            && settings.get(ConnectionProperty.PG_CONNECTION))
+        || (PgConnectionAdapter.implementsType(type) && isStandardMode())
         || SelfWrapper.super.isWrapperFor(type);
   }
 
   private <T> T asPgConnection(Class<T> type) throws SQLException {
     if (!isWrapperFor(type)) {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
-          "the connection is a PGConnection only with dialect=postgresql15 or pgConnection=true");
+          "the connection is a PGConnection only in a database of PostgreSQL's kind");
     } else if (!type.isInstance(pgConnection)) {
       pgConnection = PgConnectionAdapter.of(this, type);
     }

@@ -96,7 +96,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "the data source's URL does not begin with " + ConnectionUrl.PREFIX);
     }
-    return LockstepConnection.open(ConnectionUrl.parse(target, with), loginTimeoutSeconds * 1_000);
+    return Connector.open(ConnectionUrl.parse(target, with), loginTimeoutSeconds * 1_000);
   }
 
   /** Returns the configured URL, or a URL built from the server and database names. */

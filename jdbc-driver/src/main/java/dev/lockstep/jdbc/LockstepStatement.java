@@ -197,7 +197,7 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
 
   private Execution send(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
-    if (keys.wanted() && connection.isPostgresql() && ReturnedKeys.isChange(calls.get(0).sql())) {
+    if (keys.wanted() && connection.isStandardMode() && ReturnedKeys.isChange(calls.get(0).sql())) {
       // Only where a count is expected do the rows of RETURNING become the keys.
       calls = calls.stream().map(call -> ReturnedKeys.addedTo(call, keys)).toList();
       expectation = Expectation.COUNT;
@@ -357,7 +357,7 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
   final LockstepResultSet resultSet(
       StatementResult.RowSet received, Execution execution, int rowsAtOnce, int number) {
     StatementResult.RowSet rows =
-        connection.isPostgresql()
+        connection.isStandardMode()
             ? new StatementResult.RowSet(
                 received.generatedKeys(),
                 withBoundTypes(received.columns()),
@@ -374,7 +374,7 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
     RowEditor editor = edits ? new RowEditor(connection, executed, rows.columns()) : null;
     String described = rows.generatedKeys() ? null : executed;
     ColumnFacts facts = new ColumnFacts(connection, described, number, rows.columns());
-    return connection.isPostgresql()
+    return connection.isStandardMode()
         ? new PostgresResultSet(this, stream, rowsAtOnce, facts, scrolls, editor)
         : new LockstepResultSet(
             this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);

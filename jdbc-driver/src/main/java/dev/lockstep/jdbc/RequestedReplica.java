@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Builds the configuration of a local replica (a client-side copy of some tables) from the
@@ -46,17 +47,25 @@ final class RequestedReplica {
           "a replica needs both properties: replica=DIRECTORY and replicaFeed=FEED");
     }
     Path path = toPath(directory);
-    ConnectionSettings upstream = settings.withOnly(INHERITED);
-    upstream.set(ConnectionProperty.READ_ONLY.name(), "true");
-    upstream.set(ConnectionProperty.FAILOVER_TIMEOUT.name(), "10s");
-    upstream.set(ConnectionProperty.APPLICATION_NAME.name(), "lockstep-replica");
+    ConnectionSettings upstream =
+        settings.withOnly(
+            INHERITED,
+            Map.of(
+                ConnectionProperty.READ_ONLY.name(),
+                "true",
+                ConnectionProperty.FAILOVER_TIMEOUT.name(),
+                "10s",
+                ConnectionProperty.APPLICATION_NAME.name(),
+                "lockstep-replica",
+                "options",
+                "-c TimeZone=UTC"));
     return new ReplicaOptions(
         ServiceProviders.load(ReplicaProvider.class, "lockstep-replica", "the property replica"),
         path,
         feed,
         settings.get(ConnectionProperty.REPLICA_IDLE_TIMEOUT),
-        upstream.clientOptions(0),
-        client -> new LockstepConnection(upstream, client));
+        settings.get(ConnectionProperty.USER),
+        () -> Connector.openUpstream(upstream));
   }
 
   private static Path toPath(String directory) throws SQLException {

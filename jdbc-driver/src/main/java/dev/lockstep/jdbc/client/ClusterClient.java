@@ -110,7 +110,7 @@ public final class ClusterClient implements AutoCloseable {
    * Like {@link #connect}, but the new client does not share its view of the cluster, such as the
    * highest log index seen, with the other connections of this process.
    */
-  static ClusterClient connectIsolated(ClientOptions options) throws SQLException {
+  public static ClusterClient connectIsolated(ClientOptions options) throws SQLException {
     return establish(new ClusterClient(options, false));
   }
 
@@ -126,6 +126,11 @@ public final class ClusterClient implements AutoCloseable {
       client.abort();
       throw e;
     }
+  }
+
+  /** Ties the connection to the kind that the database has now. A later switch closes it. */
+  public void keepKind() {
+    links.keepKind();
   }
 
   /**

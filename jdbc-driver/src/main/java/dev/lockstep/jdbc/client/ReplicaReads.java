@@ -8,14 +8,12 @@ import dev.lockstep.jdbc.spi.LocalReplica.Snapshot;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.Column;
-import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerPush.FeedMoved;
 import dev.lockstep.protocol.SessionSettings;
-import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
@@ -45,8 +43,7 @@ final class ReplicaReads {
   private final SharedReplica shared;
   private final LocalReplica replica;
   private final ReadConsistency consistency;
-  private final boolean supportsStandardMode;
-  private final boolean isPostgresql;
+  private final boolean isStandardMode;
   private final SessionSettings initialSettings;
 
   /**
@@ -62,9 +59,7 @@ final class ReplicaReads {
     this.client = client;
     this.state = state;
     this.consistency = client.options().consistency();
-    this.supportsStandardMode =
-        Boolean.parseBoolean(client.options().properties().get(SqlModes.SUPPORTS_STANDARD));
-    this.isPostgresql = Dialects.isPostgresql(client.options().properties());
+    this.isStandardMode = client.welcome().standardMode();
     this.initialSettings = SessionSettings.ofProperties(client.options().properties());
     this.shared = SharedReplica.acquire(client.cluster(), client.welcome().clusterId(), options);
     this.replica = shared.replica();
@@ -159,7 +154,7 @@ final class ReplicaReads {
     boolean atNode =
         consistency == ReadConsistency.LINEARIZABLE || (state.transaction != null && local == null);
     long schemaId = atNode ? 0 : replica.schemaId(sql, requirements(floor()));
-    SharedReplica.Text text = new SharedReplica.Text(sql, isPostgresql, searchPath());
+    SharedReplica.Text text = new SharedReplica.Text(sql, isStandardMode, searchPath());
     Described description = shared.description(text, schemaId);
     if (description == null) {
       description = client.describeAtNode(sql, 0, readOnly);
@@ -222,21 +217,18 @@ final class ReplicaReads {
     return new Requirements(
         floor,
         ageNanosMax,
-        supportsStandardMode && client.welcome().standardMode(),
-        isPostgresql,
+        isStandardMode,
+        isStandardMode,
         searchPath(),
         client.options().user(),
-        initialSettings.get(SessionSettings.LITERAL_FLOATS) != null,
-        initialSettings.get(SessionSettings.LONG_QUOTIENTS) != null);
+        isStandardMode,
+        isStandardMode);
   }
 
   /** Returns the path on which a node would look names up. */
   private String searchPath() {
     String path = state.settings.get().get(SessionSettings.SEARCH_PATH);
     path = path == null ? initialSettings.get(SessionSettings.SEARCH_PATH) : path;
-    if (initialSettings.get(SessionSettings.REAL_SCHEMAS) == null) {
-      return path == null ? "public" : path + ", public";
-    }
     return path == null ? "\"$user\", public" : path;
   }
 

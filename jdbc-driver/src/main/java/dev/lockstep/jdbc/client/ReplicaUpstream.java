@@ -1,6 +1,5 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.Cluster;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import dev.lockstep.protocol.History;
@@ -35,19 +34,16 @@ final class ReplicaUpstream implements ReplicaProvider.Upstream {
    */
   static ReplicaUpstream connect(ReplicaOptions options, String clusterId, History history)
       throws SQLException {
-    ClusterClient client = ClusterClient.connectIsolated(options.upstream());
+    ReplicaOptions.Opened opened = options.upstream().open();
+    ClusterClient client = opened.client();
     try {
-      ReplicaUpstream upstream = new ReplicaUpstream(client, options.toConnection().apply(client));
+      ReplicaUpstream upstream = new ReplicaUpstream(client, opened.connection());
       if (!client.welcome().clusterId().equals(clusterId)
           || !client.cluster().history().mayBe(history)) {
         throw new ReplicaProvider.ClusterReplacedException();
       }
-      // Check that the node supports replicas, by sending a dummy request. Such a node sends a
-      // ServerPush.FeedMoved before its first response, which sets definitionIndex.
+      // A node sends FeedMoved before its first response, which sets definitionIndex.
       client.describe("", 0, true);
-      if (upstream.definitionIndex < 0) {
-        throw DriverSqlState.NOT_SUPPORTED.exception("a replica needs newer nodes: upgrade them");
-      }
       return upstream;
     } catch (SQLException | RuntimeException | Error e) {
       client.abort();

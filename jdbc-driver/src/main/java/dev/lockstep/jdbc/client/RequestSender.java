@@ -40,7 +40,7 @@ final class RequestSender {
     try {
       return current.run();
     } catch (SQLException e) {
-      if (links.cluster().isDropped()) {
+      if (links.cluster().isDropped() || links.isSwitched()) {
         // No request can succeed any more, and a pool must see that.
         abortConnection.run();
       } else if (DriverSqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {

@@ -33,8 +33,8 @@ final class SharedReplica {
 
   private record Key(Cluster cluster, String user, Path directory, String feed) {}
 
-  /** A query as a connection of one dialect has sent it. */
-  record Text(String sql, boolean isPostgresql, String searchPath) {}
+  /** A query as a connection to one kind of database has sent it. */
+  record Text(String sql, boolean isStandardMode, String searchPath) {}
 
   private record CachedDescription(Described description, long schemaId, long sinceNanos) {}
 
@@ -80,7 +80,7 @@ final class SharedReplica {
    * Returns the replica, opening it if necessary. Each call must be paired with {@link #release}.
    */
   static SharedReplica acquire(Cluster cluster, String clusterId, ReplicaOptions options) {
-    Key key = new Key(cluster, options.upstream().user(), options.directory(), options.feed());
+    Key key = new Key(cluster, options.user(), options.directory(), options.feed());
     synchronized (OPEN) {
       SharedReplica shared =
           OPEN.computeIfAbsent(key, absent -> new SharedReplica(key, clusterId, options));

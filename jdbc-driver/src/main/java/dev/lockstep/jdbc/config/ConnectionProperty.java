@@ -4,7 +4,6 @@ import dev.lockstep.jdbc.link.ReadConsistency;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.link.SslMode;
 import dev.lockstep.jdbc.value.DateTimeForm;
-import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireTransactionMode;
@@ -21,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A connection property: its name in URLs and {@link java.util.Properties}, its default, its parser
- * and its description. {@link #ALL} feeds the URL parser, {@code getPropertyInfo} and the
- * documentation.
+ * A connection property: its name in URLs and {@link java.util.Properties}, its default in a new
+ * database of PostgreSQL's kind, its parser and its description. {@link #ALL} feeds the URL parser,
+ * {@code getPropertyInfo} and the documentation.
  *
  * @param <T> the type of the parsed value
  */
@@ -159,50 +158,22 @@ public final class ConnectionProperty<T> {
   public static final ConnectionProperty<Optional<Isolation>> ISOLATION =
       new ConnectionProperty<>(
           "isolation",
-          "alwaysSerializable",
+          "readCommitted",
           choice(
               Map.entry("alwaysSerializable", Optional.<Isolation>empty()),
               Map.entry("serializable", Optional.of(Isolation.SERIALIZABLE)),
               Map.entry("readCommitted", Optional.of(Isolation.READ_COMMITTED))),
           "readCommitted or serializable: the first isolation level, which JDBC and SQL can then"
-              + " change. alwaysSerializable: a request for another level is ignored.");
+              + " change. alwaysSerializable: a request for another level is ignored. The default"
+              + " is that of the database.");
 
   static final ConnectionProperty<Boolean> CERTIFY_QUERIES =
       new ConnectionProperty<>(
           "certifyQueries",
-          "true",
+          "false",
           flag(),
           "true: a transaction at READ COMMITTED is serializable from its first write or lock on."
               + " false: it relies on row locks, as in PostgreSQL.");
-
-  public static final ConnectionProperty<Boolean> REAL_SCHEMAS =
-      new ConnectionProperty<>(
-          "realSchemas",
-          "false",
-          flag(),
-          "true: CREATE SCHEMA creates a schema, and search_path can be set. false: CREATE SCHEMA"
-              + " gives public a second name.");
-
-  static final ConnectionProperty<Boolean> LITERAL_FLOATS =
-      new ConnectionProperty<>(
-          "literalFloats",
-          "false",
-          flag(),
-          "true: a bound Float equals its literal in a REAL column. false: it is widened.");
-
-  static final ConnectionProperty<Boolean> LONG_QUOTIENTS =
-      new ConnectionProperty<>(
-          "longQuotients",
-          "false",
-          flag(),
-          "true: a quotient of decimals has as many digits as in PostgreSQL. false: it has 15.");
-
-  static final ConnectionProperty<Boolean> NUMERIC_OIDS =
-      new ConnectionProperty<>(
-          "numericOids",
-          "false",
-          flag(),
-          "true: a selected OID is a number, as in PostgreSQL. false: it is the object's name.");
 
   public static final ConnectionProperty<WireTransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
@@ -217,16 +188,17 @@ public final class ConnectionProperty<T> {
   static final ConnectionProperty<Boolean> REQUIRE_ROLLBACK =
       new ConnectionProperty<>(
           "requireRollback",
-          "false",
+          "true",
           flag(),
           "Whether everything fails with 25P02 after a 40001 until rollback(), as in PostgreSQL."
-              + " Otherwise the next statement begins a new transaction.");
+              + " Only in SQLite's kind can it be false: the next statement then begins a new"
+              + " transaction.");
 
   /** Whether a failed statement aborts its transaction. */
   public static final ConnectionProperty<Boolean> AUTOSAVE =
       new ConnectionProperty<>(
           "autosave",
-          "always",
+          "never",
           // With conservative, pgjdbc survives only errors of its cached plans, which do not occur.
           choice(
               Map.entry("always", false),
@@ -235,17 +207,10 @@ public final class ConnectionProperty<T> {
           "never or conservative: after a failed statement, everything fails with 25P02 until a"
               + " rollback, as in PostgreSQL. always: only that statement is undone.");
 
-  public static final ConnectionProperty<Boolean> PG_CONNECTION =
-      new ConnectionProperty<>(
-          "pgConnection",
-          "false",
-          flag(),
-          "Whether a connection unwraps to pgjdbc's PGConnection, which the application brings.");
-
   public static final ConnectionProperty<Integer> TRANSACTION_TIMEOUT =
       new ConnectionProperty<>(
           "transactionTimeout",
-          "10m",
+          "0",
           duration(0),
           "Time of a transaction, from its first statement to its commit. After that it fails with"
               + " 25P04. 0: no limit."
@@ -324,34 +289,23 @@ public final class ConnectionProperty<T> {
           text("a name"),
           "For an embedded node: the database to use. Empty: the first one.");
 
-  static final ConnectionProperty<Dialect> DIALECT =
-      new ConnectionProperty<>(
-          Dialects.PROPERTY,
-          "lockstep",
-          choice(
-              Map.entry("lockstep", Dialect.LOCKSTEP),
-              Map.entry(Dialects.POSTGRESQL, Dialect.POSTGRESQL),
-              Map.entry("postgresql15", Dialect.POSTGRESQL_15)),
-          "postgresql15: the connection behaves as one of pgjdbc to PostgreSQL 15. Changes the"
-              + " defaults of sqlMode, isolation, requireRollback, databaseProductName, autosave,"
-              + " certifyQueries, realSchemas, numericOids, literalFloats and longQuotients."
-              + " postgresql: the same without the last six.");
-
   public static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
           "databaseProductName",
-          "SQLite",
+          "PostgreSQL",
           text("a name"),
           "What getDatabaseProductName() returns. Tools choose their dialect by it.");
 
-  public static final ConnectionProperty<Boolean> SQL_MODE =
+  public static final ConnectionProperty<SqlMode> SQL_MODE =
       new ConnectionProperty<>(
           "sqlMode",
           "any",
-          choice(Map.entry("any", false), Map.entry("standard", true)),
-          "standard: decimals are exact, and dates, lengths and keys are checked. Switches a"
-              + " database without tables for good, and refuses one that has tables in SQLite's"
-              + " mode.");
+          choice(
+              Map.entry("any", SqlMode.ANY),
+              Map.entry("standard", SqlMode.STANDARD),
+              Map.entry("sqlite", SqlMode.SQLITE)),
+          "The kind that the database must have. sqlite: SQLite's; a new embedded database gets it."
+              + " standard: PostgreSQL's; a database without tables is switched for good.");
 
   public static final ConnectionProperty<ZoneId> TIME_ZONE =
       new ConnectionProperty<>(
@@ -422,14 +376,14 @@ public final class ConnectionProperty<T> {
           "short",
           choice(Map.entry("short", false), Map.entry("full", true)),
           "What getColumns() calls the type of a text: VARCHAR, or VARCHAR(200) for tools that read"
-              + " the length there. The standard mode then also gives DECIMAL(10,2).");
+              + " the length there.");
 
   public static final ConnectionProperty<Boolean> OTHER_TYPES =
       new ConnectionProperty<>(
           "otherTypes",
           "jdbc",
           choice(Map.entry("jdbc", false), Map.entry("text", true)),
-          "How the metadata of dialect=postgresql describes arrays, UUIDs, JSON, intervals and"
+          "How the metadata of PostgreSQL's kind describes arrays, UUIDs, JSON, intervals and"
               + " enums: as pgjdbc does, or as text, for tools that cannot edit them otherwise.");
 
   public static final ConnectionProperty<Boolean> DECIMALS =
@@ -477,14 +431,8 @@ public final class ConnectionProperty<T> {
           LOAD_BALANCE_HOSTS,
           ISOLATION,
           CERTIFY_QUERIES,
-          REAL_SCHEMAS,
-          LITERAL_FLOATS,
-          LONG_QUOTIENTS,
-          NUMERIC_OIDS,
           TRANSACTION_MODE,
-          REQUIRE_ROLLBACK,
           AUTOSAVE,
-          PG_CONNECTION,
           TRANSACTION_TIMEOUT,
           TRANSACTION_IDLE_TIMEOUT,
           TRANSACTION_TURN_TIMEOUT,
@@ -496,7 +444,6 @@ public final class ConnectionProperty<T> {
           READ_ONLY,
           APPLICATION_NAME,
           DATABASE,
-          DIALECT,
           DATABASE_PRODUCT_NAME,
           SQL_MODE,
           TIME_ZONE,
@@ -510,6 +457,7 @@ public final class ConnectionProperty<T> {
           OTHER_TYPES,
           DECIMALS,
           COLUMN_NAMES,
+          REQUIRE_ROLLBACK,
           BATCH_COUNTS);
 
   private final String name;

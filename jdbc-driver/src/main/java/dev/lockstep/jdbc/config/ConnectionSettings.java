@@ -9,11 +9,12 @@ import dev.lockstep.jdbc.link.SslMode;
 import dev.lockstep.jdbc.link.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.jdbc.value.MomentFormat;
-import dev.lockstep.protocol.Dialects;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerPush;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.TransactionParameters;
+import dev.lockstep.protocol.ZoneNames;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.protocol.scram.ScramPassword;
 import java.sql.SQLException;
@@ -25,32 +26,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The parsed configuration of a connection: nodes, database and properties. */
+/**
+ * The parsed configuration of a connection: nodes, database and properties. What the properties
+ * mean depends on the database, so the settings hold for one value of {@link DatabaseTraits}.
+ */
 public final class ConnectionSettings {
   private static final String MILLIS = "Millis";
 
-  /** The defaults that both dialects of PostgreSQL change. */
-  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_DEFAULTS =
-      Map.ofEntries(
-          Map.entry(ConnectionProperty.SQL_MODE, "standard"),
-          Map.entry(ConnectionProperty.ISOLATION, "readCommitted"),
-          Map.entry(ConnectionProperty.REQUIRE_ROLLBACK, "true"),
-          Map.entry(ConnectionProperty.DATABASE_PRODUCT_NAME, "PostgreSQL"));
+  /** The defaults that differ in a database of SQLite's kind. */
+  private static final Map<ConnectionProperty<?>, String> SQLITE_DEFAULTS =
+      Map.of(
+          ConnectionProperty.ISOLATION, "alwaysSerializable",
+          ConnectionProperty.CERTIFY_QUERIES, "true",
+          ConnectionProperty.REQUIRE_ROLLBACK, "false",
+          ConnectionProperty.AUTOSAVE, "always",
+          ConnectionProperty.TRANSACTION_TIMEOUT, "10m",
+          ConnectionProperty.DATABASE_PRODUCT_NAME, "SQLite");
 
   /**
-   * The further defaults of {@code dialect=postgresql15}, which would break programs that were
-   * written for {@code dialect=postgresql}.
+   * The defaults that differ where the database's default level is SERIALIZABLE. Its programs were
+   * written for 0.5.0, which also certifies their transactions at READ COMMITTED.
    */
-  private static final Map<ConnectionProperty<?>, String> POSTGRESQL_15_DEFAULTS =
-      Map.ofEntries(
-          Map.entry(ConnectionProperty.TRANSACTION_TIMEOUT, "0"),
-          Map.entry(ConnectionProperty.AUTOSAVE, "never"),
-          Map.entry(ConnectionProperty.PG_CONNECTION, "true"),
-          Map.entry(ConnectionProperty.REAL_SCHEMAS, "true"),
-          Map.entry(ConnectionProperty.NUMERIC_OIDS, "true"),
-          Map.entry(ConnectionProperty.LITERAL_FLOATS, "true"),
-          Map.entry(ConnectionProperty.LONG_QUOTIENTS, "true"),
-          Map.entry(ConnectionProperty.CERTIFY_QUERIES, "false"));
+  private static final Map<ConnectionProperty<?>, String> SERIALIZABLE_DEFAULTS =
+      Map.of(
+          ConnectionProperty.ISOLATION, "serializable",
+          ConnectionProperty.CERTIFY_QUERIES, "true");
+
+  /** The properties that can have no effect in a database of PostgreSQL's kind. */
+  private static final List<ConnectionProperty<?>> ONLY_FOR_SQLITE =
+      List.of(ConnectionProperty.LOCAL_TIME, ConnectionProperty.TYPE_NAMES);
 
   private final String url;
   private final List<NodeAddress> nodes;
@@ -68,19 +72,70 @@ public final class ConnectionSettings {
   private final List<String> openingStatements = new ArrayList<>();
   private String searchPath = "";
 
+  private final DatabaseTraits traits;
+
+  /** The properties as the application has given them. */
+  private final List<GivenProperty> given;
+
+  /** The name of the session's first time zone. */
+  private String zoneName = ZoneNames.of(ZoneId.systemDefault());
+
+  private boolean namesDialect;
+
+  /** Why the properties do not suit PostgreSQL's kind, or null. */
+  private SQLException refusal;
+
   public ConnectionSettings(String url, List<NodeAddress> nodes, String database) {
-    this.url = url;
-    this.nodes = List.copyOf(nodes);
-    this.database = database;
-    this.place = null;
+    this(url, nodes, database, null, DatabaseTraits.POSTGRESQL, List.of());
   }
 
   /** Creates the settings for an embedded node, which runs in this process. */
   ConnectionSettings(String url, String place) {
+    this(url, List.of(), "", place, DatabaseTraits.POSTGRESQL, List.of());
+  }
+
+  private ConnectionSettings(
+      String url,
+      List<NodeAddress> nodes,
+      String database,
+      String place,
+      DatabaseTraits traits,
+      List<GivenProperty> given) {
     this.url = url;
-    this.nodes = List.of();
-    this.database = "";
+    this.nodes = List.copyOf(nodes);
+    this.database = database;
     this.place = place;
+    this.traits = traits;
+    this.given = List.copyOf(given);
+  }
+
+  /** Returns the settings with just these properties, for the kind that they ask for. */
+  ConnectionSettings with(List<GivenProperty> properties) throws SQLException {
+    ConnectionSettings settings = with(properties, DatabaseTraits.POSTGRESQL);
+    if (settings.get(ConnectionProperty.SQL_MODE) != SqlMode.SQLITE) {
+      return settings;
+    } else if (settings.namesDialect) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "sqlMode=sqlite contradicts the URL's dialect, which asks for PostgreSQL's kind");
+    }
+    return with(properties, DatabaseTraits.SQLITE);
+  }
+
+  /**
+   * Returns what the same properties mean for another database.
+   *
+   * @throws SQLException if its kind lacks one of them
+   */
+  public ConnectionSettings forDatabase(DatabaseTraits other) throws SQLException {
+    return other.equals(traits) ? this : with(given, other);
+  }
+
+  private ConnectionSettings with(List<GivenProperty> properties, DatabaseTraits expected)
+      throws SQLException {
+    ConnectionSettings settings =
+        new ConnectionSettings(url, nodes, database, place, expected, properties);
+    GivenProperty.applyAll(properties, settings);
+    return settings;
   }
 
   /**
@@ -90,6 +145,7 @@ public final class ConnectionSettings {
   static boolean isProperty(String name) {
     return ConnectionProperty.named(name) != null
         || ConnectionProperty.named(withoutMillis(name)) != null
+        || RetiredProperties.isKnown(name)
         || ForeignProperties.isKnown(name);
   }
 
@@ -102,7 +158,8 @@ public final class ConnectionSettings {
    *
    * @throws SQLException if there is no such property or the value is not allowed
    */
-  public void set(String name, String text) throws SQLException {
+  void set(String name, String text) throws SQLException {
+    RetiredProperties.checkFlag(this, name, text);
     ConnectionProperty<?> property = ConnectionProperty.named(name);
     String value = text;
     if (property == null && name.endsWith(MILLIS)) {
@@ -110,7 +167,8 @@ public final class ConnectionSettings {
       property = ConnectionProperty.named(withoutMillis(name));
       value = text + "ms";
     }
-    if (property == null && ForeignProperties.take(this, name, text)) {
+    if (property == null
+        && (RetiredProperties.isKnown(name) || ForeignProperties.take(this, name, text))) {
       return;
     }
     if (property == null) {
@@ -137,13 +195,48 @@ public final class ConnectionSettings {
     }
   }
 
-  /** Whether the connection has one of the dialects of PostgreSQL. */
-  public boolean isPostgresql() {
-    return dialect() != Dialect.LOCKSTEP;
+  /** Whether these settings are for a database of PostgreSQL's kind. */
+  public boolean isStandardMode() {
+    return traits.isStandardMode();
   }
 
-  private Dialect dialect() {
-    return (Dialect) values.getOrDefault(ConnectionProperty.DIALECT.name(), Dialect.LOCKSTEP);
+  /** Returns the kind that the database must have. */
+  public SqlMode requiredMode() {
+    return namesDialect ? SqlMode.STANDARD : get(ConnectionProperty.SQL_MODE);
+  }
+
+  /** Whether the URL names PostgreSQL's dialect, and so expects a new database's behaviour. */
+  public boolean namesDialect() {
+    return namesDialect;
+  }
+
+  void nameDialect() {
+    namesDialect = true;
+  }
+
+  /** Records an error for {@link #checkKind}, since the database may yet be of SQLite's kind. */
+  void refuseInStandardMode(SQLException error) {
+    refusal = error;
+  }
+
+  /** Refuses the properties that the database's kind cannot honor. Call once the kind is known. */
+  public void checkKind() throws SQLException {
+    if (!isStandardMode()) {
+      return;
+    } else if (refusal != null) {
+      throw refusal;
+    } else if (!momentFormat().suitsStandardMode()) {
+      throw DriverSqlState.WRONG_SQL_MODE.exception(SqlModes.NEEDS_UTC);
+    }
+    for (ConnectionProperty<?> property : ONLY_FOR_SQLITE) {
+      if (!namesDialect && !get(property).equals(property.defaultValue())) {
+        throw DriverSqlState.WRONG_SQL_MODE.exception(
+            "the property "
+                + property.name()
+                + " is for a database of SQLite's kind, and this one is of PostgreSQL's: remove"
+                + " it");
+      }
+    }
   }
 
   /** Whether the application has given this property a value. */
@@ -157,25 +250,36 @@ public final class ConnectionSettings {
     if (value != null) {
       return (T) value;
     }
-    String ofDialect = defaultOfDialect(property);
-    return ofDialect == null ? property.defaultValue() : property.parse(ofDialect);
+    String ofDatabase = defaultsOfDatabase().get(property);
+    return ofDatabase == null ? property.defaultValue() : property.parse(ofDatabase);
   }
 
-  /** Returns null if the dialect does not change the property's default. */
-  private String defaultOfDialect(ConnectionProperty<?> property) {
-    return switch (dialect()) {
-      case LOCKSTEP -> null;
-      case POSTGRESQL -> POSTGRESQL_DEFAULTS.get(property);
-      case POSTGRESQL_15 ->
-          POSTGRESQL_15_DEFAULTS.getOrDefault(property, POSTGRESQL_DEFAULTS.get(property));
-    };
+  private Map<ConnectionProperty<?>, String> defaultsOfDatabase() {
+    if (!isStandardMode()) {
+      return SQLITE_DEFAULTS;
+    }
+    return traits.defaultIsolation() == Isolation.SERIALIZABLE && !namesDialect
+        ? SERIALIZABLE_DEFAULTS
+        : Map.of();
   }
 
   /** Returns the property's unparsed value, or its default if it was not set. */
   public String text(ConnectionProperty<?> property) {
-    String ofDialect = defaultOfDialect(property);
     return texts.getOrDefault(
-        property.name(), ofDialect == null ? property.defaultText() : ofDialect);
+        property.name(), defaultsOfDatabase().getOrDefault(property, property.defaultText()));
+  }
+
+  /** Returns the zone with which a session of PostgreSQL's kind begins, or null in SQLite's. */
+  public ZoneId firstZone() {
+    return isStandardMode() ? ZoneNames.zoneOf(zoneName) : null;
+  }
+
+  String firstZoneName() {
+    return zoneName;
+  }
+
+  void setFirstZone(String name) {
+    zoneName = name;
   }
 
   /** Returns the schemas of pgjdbc's property {@code currentSchema}, or an empty text. */
@@ -207,8 +311,8 @@ public final class ConnectionSettings {
 
   /** Returns the time zone with which the session begins, or null for UTC. */
   private ZoneOffsets zoneOffsets() {
-    if (isPostgresql()) {
-      return ZoneOffsets.ofAllYears(ZoneId.systemDefault());
+    if (isStandardMode()) {
+      return ZoneOffsets.ofAllYears(firstZone());
     }
     return get(ConnectionProperty.LOCAL_TIME)
         ? ZoneOffsets.of(get(ConnectionProperty.TIME_ZONE))
@@ -222,7 +326,7 @@ public final class ConnectionSettings {
         get(ConnectionProperty.DATE_TIME_FORMAT),
         get(ConnectionProperty.DATE_TIME_PATTERN).orElse(null),
         get(ConnectionProperty.DATE_TIME_OBJECTS),
-        isPostgresql());
+        isStandardMode());
   }
 
   /** Returns the database's URL without further properties, which may include a password. */
@@ -256,30 +360,11 @@ public final class ConnectionSettings {
         loginTimeoutMillis > 0
             ? Math.min(loginTimeoutMillis, get(ConnectionProperty.LOGIN_TIMEOUT))
             : get(ConnectionProperty.LOGIN_TIMEOUT);
-    Map<String, String> properties = new HashMap<>();
-    properties.put("driver", DriverVersion.NAME + " " + DriverVersion.TEXT);
-    properties.put(SqlModes.SUPPORTS_STANDARD, String.valueOf(momentFormat().suitsStandardMode()));
-    if (isPostgresql()) {
-      properties.put(Dialects.PROPERTY, Dialects.POSTGRESQL);
-    }
-    String application = get(ConnectionProperty.APPLICATION_NAME);
-    if (!application.isEmpty()) {
-      properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
-    }
-    FirstSettings.addTo(properties, this, isPostgresql() ? ZoneId.systemDefault() : null);
-    ZoneOffsets zone = zoneOffsets();
-    if (zone != null) {
-      properties.put(ZoneOffsets.PROPERTY, zone.toText());
-    }
-    String feed = get(ConnectionProperty.REPLICA_FEED);
-    if (!feed.isEmpty()) {
-      properties.put(ServerPush.FeedMoved.PROPERTY, checkLength("feed", feed));
-    }
     List<NodeAddress> seeds = nodes;
     String name = database;
     ScramPassword nodeSecret = null;
     if (place != null) {
-      EmbeddedNodes.Address address = Embedded.open(place);
+      EmbeddedNodes.Address address = Embedded.open(place, requiredMode() == SqlMode.SQLITE);
       seeds = List.of(new NodeAddress(address.host(), address.port()));
       name = database().isEmpty() ? address.database() : database();
       nodeSecret = Embedded.password(address);
@@ -289,7 +374,7 @@ public final class ConnectionSettings {
         checkLength("database", name),
         checkLength("user", get(ConnectionProperty.USER)),
         credentials(nodeSecret),
-        properties,
+        greeting(),
         get(ConnectionProperty.CONNECT_TIMEOUT),
         login,
         get(ConnectionProperty.SOCKET_TIMEOUT),
@@ -312,27 +397,50 @@ public final class ConnectionSettings {
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
   }
 
+  /** Whether a connection that was opened with the other settings can go on with these. */
+  public boolean connectsLike(ConnectionSettings other) {
+    return isStandardMode() == other.isStandardMode()
+        && get(ConnectionProperty.ISOLATION).equals(other.get(ConnectionProperty.ISOLATION))
+        && get(ConnectionProperty.CERTIFY_QUERIES)
+            .equals(other.get(ConnectionProperty.CERTIFY_QUERIES));
+  }
+
+  /** Returns the properties of the message {@code Hello}. */
+  private Map<String, String> greeting() throws SQLException {
+    Map<String, String> properties = new HashMap<>();
+    properties.put("driver", DriverVersion.NAME + " " + DriverVersion.TEXT);
+    properties.put(SqlModes.SUPPORTS_STANDARD, String.valueOf(momentFormat().suitsStandardMode()));
+    String application = get(ConnectionProperty.APPLICATION_NAME);
+    if (!application.isEmpty()) {
+      properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
+    }
+    FirstSettings.addTo(properties, this);
+    ZoneOffsets zone = zoneOffsets();
+    if (zone != null) {
+      properties.put(ZoneOffsets.PROPERTY, zone.toText());
+    }
+    String feed = get(ConnectionProperty.REPLICA_FEED);
+    if (!feed.isEmpty()) {
+      properties.put(ServerPush.FeedMoved.PROPERTY, checkLength("feed", feed));
+    }
+    return properties;
+  }
+
   private ReadConsistency readConsistency() {
     return get(ConnectionProperty.REPLICA).isEmpty() || isSet(ConnectionProperty.READ_CONSISTENCY)
         ? get(ConnectionProperty.READ_CONSISTENCY)
         : ReadConsistency.PROCESS;
   }
 
-  /**
-   * Returns a copy of these settings that keeps only the properties in {@code kept}. All other
-   * properties are reset to their defaults.
-   */
-  public ConnectionSettings withOnly(List<ConnectionProperty<?>> kept) throws SQLException {
-    ConnectionSettings copy =
-        place == null
-            ? new ConnectionSettings(url, nodes, database)
-            : new ConnectionSettings(url, place);
-    for (ConnectionProperty<?> property : kept) {
-      if (isSet(property)) {
-        copy.set(property.name(), text(property));
-      }
-    }
-    return copy;
+  /** Returns settings for the same database, with the properties {@code kept} and {@code added}. */
+  public ConnectionSettings withOnly(List<ConnectionProperty<?>> kept, Map<String, String> added)
+      throws SQLException {
+    List<GivenProperty> properties = new ArrayList<>();
+    kept.stream()
+        .filter(this::isSet)
+        .forEach(property -> properties.add(new GivenProperty(property.name(), text(property))));
+    added.forEach((name, value) -> properties.add(new GivenProperty(name, value)));
+    return with(properties, traits);
   }
 
   private int resultBytesMax() {

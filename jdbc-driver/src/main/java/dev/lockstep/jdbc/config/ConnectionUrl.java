@@ -2,7 +2,6 @@ package dev.lockstep.jdbc.config;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.NodeAddress;
-import dev.lockstep.protocol.Dialects;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -34,8 +33,8 @@ public final class ConnectionUrl {
    */
   private static final String ALIAS = "sqlite:";
 
-  /** Like {@link #ALIAS}, for tools that look for PostgreSQL. It implies that dialect. */
-  private static final String POSTGRESQL = Dialects.POSTGRESQL + ":";
+  /** Like {@link #ALIAS}, for tools that look for PostgreSQL. It demands that kind. */
+  private static final String POSTGRESQL = RetiredProperties.POSTGRESQL + ":";
 
   /**
    * The URL segment after {@link #PREFIX} that selects an embedded database, as in {@code
@@ -44,14 +43,6 @@ public final class ConnectionUrl {
   private static final String EMBEDDED = "embedded:";
 
   private static final int HOSTS_MAX = 64;
-
-  /**
-   * A property as the application has given it.
-   *
-   * @param before how messages call what precedes it in the URL; null if it is not from the URL
-   * @param mayBeQuoted false if the name could be the rest of a password with an ampersand
-   */
-  private record Given(String name, String value, String before, boolean mayBeQuoted) {}
 
   private ConnectionUrl() {}
 
@@ -73,7 +64,7 @@ public final class ConnectionUrl {
       rest = rest.substring(ALIAS.length());
     } else if (rest.startsWith(POSTGRESQL)) {
       rest = rest.substring(POSTGRESQL.length());
-      implied = Dialects.PROPERTY + "=" + Dialects.POSTGRESQL + "&";
+      implied = RetiredProperties.DIALECT + "=" + RetiredProperties.POSTGRESQL + "&";
     }
     int query = rest.indexOf('?');
     String listed = implied + (query < 0 ? "" : rest.substring(query + 1));
@@ -111,48 +102,11 @@ public final class ConnectionUrl {
   }
 
   private static ConnectionSettings withProperties(
-      ConnectionSettings settings, List<Given> given, Properties properties) throws SQLException {
+      ConnectionSettings settings, List<GivenProperty> given, Properties properties)
+      throws SQLException {
     allOf(properties)
-        .forEach(
-            (name, value) -> given.add(new Given(name.toString(), value.toString(), null, true)));
-    // The dialect decides what the other properties mean, wherever it stands.
-    for (Given property : given) {
-      if (property.name().equals(ConnectionProperty.DIALECT.name())) {
-        settings.set(property.name(), property.value());
-      }
-    }
-    for (Given property : given) {
-      if (!property.name().equals(ConnectionProperty.DIALECT.name())) {
-        set(settings, property);
-      }
-    }
-    return settings;
-  }
-
-  private static void set(ConnectionSettings settings, Given property) throws SQLException {
-    String name = property.name();
-    if (settings.isPostgresql() && PgjdbcProperties.take(settings, name, property.value())) {
-      return;
-    }
-    boolean isKnown = ConnectionSettings.isProperty(name);
-    if (!isKnown && settings.isPostgresql() && !ConnectionProperty.resemblesOne(name)) {
-      String shown =
-          property.mayBeQuoted() ? "the property '" + name + "'" : "a property after the password";
-      PgjdbcProperties.ignore(settings, name, property.value(), shown);
-    } else if (isKnown || property.before() == null) {
-      settings.set(name, property.value());
-    } else {
-      String unknown =
-          ConnectionProperty.resemblesOne(name)
-              ? "property '" + name + "'"
-              : "such property as the one after " + property.before();
-      throw DriverSqlState.INVALID_ARGUMENT.exception(
-          "there is no "
-              + unknown
-              + "; was "
-              + ConnectionProperty.nearestName(name)
-              + " meant? Write '&' in a value as %26");
-    }
+        .forEach((name, value) -> given.add(new GivenProperty(name.toString(), value.toString())));
+    return settings.with(given);
   }
 
   /**
@@ -240,8 +194,8 @@ public final class ConnectionUrl {
     throw malformed("a port is a number from 1 to 65535, and that of " + which + " is not");
   }
 
-  private static List<Given> given(String query) throws SQLException {
-    List<Given> given = new ArrayList<>();
+  private static List<GivenProperty> given(String query) throws SQLException {
+    List<GivenProperty> given = new ArrayList<>();
     String before = "'?'";
     boolean followsPassword = false;
     for (String property : query.split("&", -1)) {
@@ -256,7 +210,8 @@ public final class ConnectionUrl {
       String place =
           ConnectionSettings.isProperty(name) ? "property " + name : "an unknown property";
       given.add(
-          new Given(name, decode(property.substring(equals + 1), place), before, !followsPassword));
+          new GivenProperty(
+              name, decode(property.substring(equals + 1), place), before, !followsPassword));
       before = place;
       followsPassword |= name.equals(ConnectionProperty.PASSWORD.name());
     }

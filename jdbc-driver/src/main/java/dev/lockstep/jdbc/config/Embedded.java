@@ -39,9 +39,9 @@ final class Embedded {
    *
    * @throws SQLException 08001 if the node fails to start or no provider is on the class path
    */
-  static EmbeddedNodes.Address open(String place) throws SQLException {
+  static EmbeddedNodes.Address open(String place, boolean sqliteMode) throws SQLException {
     return ServiceProviders.load(
             EmbeddedNodes.class, "lockstep-embedded", "jdbc:lockstep:embedded:")
-        .open(place);
+        .open(place, sqliteMode);
   }
 }

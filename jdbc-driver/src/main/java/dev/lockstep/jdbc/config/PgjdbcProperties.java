@@ -1,7 +1,10 @@
 package dev.lockstep.jdbc.config;
 
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.SessionSettings;
+import dev.lockstep.protocol.ZoneNames;
 import java.sql.SQLException;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -9,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Handles the properties that a connection with {@code dialect=postgresql} inherits from a URL for
- * pgjdbc. That driver ignores what it does not know, so applications pass anything.
+ * Handles the properties that a connection to PostgreSQL's kind inherits from a URL for pgjdbc.
+ * That driver ignores what it does not know, so applications pass anything.
  */
 final class PgjdbcProperties {
   /** Matches the names that may ask for encryption, a kind of login, or another way to connect. */
@@ -47,14 +50,16 @@ final class PgjdbcProperties {
   /**
    * Applies a property or value of pgjdbc.
    *
-   * @return false if it has no meaning of its own in this dialect
+   * @return false if it has no meaning of its own in the database's kind
    */
   static boolean take(ConnectionSettings settings, String name, String value) throws SQLException {
     String asked = value.strip().toLowerCase(Locale.ROOT);
-    if (name.equals("currentSchema")) {
-      settings.setSearchPath(value);
-    } else if (name.equals("options")) {
+    if (name.equals("options")) {
       takeOptions(settings, value.strip());
+    } else if (!settings.isStandardMode()) {
+      return false;
+    } else if (name.equals("currentSchema")) {
+      settings.setSearchPath(value);
     } else if (name.equals("targetServerType") && SERVER_TYPES.containsKey(asked)) {
       settings.set(name, SERVER_TYPES.get(asked));
     } else if (name.matches("(connect|login)Timeout") && asked.equals("0")) {
@@ -71,7 +76,11 @@ final class PgjdbcProperties {
     for (; option.find(); end = option.end()) {
       String name = option.group(1).replace('-', '_');
       String value = option.group(2).replaceAll("\\\\(.)", "$1");
-      if (name.equalsIgnoreCase("search_path")) {
+      if (name.equalsIgnoreCase(SessionSettings.TIME_ZONE)) {
+        takeZone(settings, value);
+      } else if (!settings.isStandardMode()) {
+        throw notInSqlite();
+      } else if (name.equalsIgnoreCase(SessionSettings.SEARCH_PATH)) {
         settings.setSearchPath(value);
       } else {
         settings.addOpeningStatement("SET " + name + " = '" + value.replace("'", "''") + "'");
@@ -81,6 +90,25 @@ final class PgjdbcProperties {
       throw DriverSqlState.INVALID_ARGUMENT.exception(
           "property options has a value that is not allowed; -c name=value is expected");
     }
+  }
+
+  /** Both kinds accept UTC, so that a tool can ask for it before it knows the kind. */
+  private static void takeZone(ConnectionSettings settings, String value) throws SQLException {
+    String name = ZoneNames.canonical(value);
+    if (name == null) {
+      throw DriverSqlState.INVALID_ARGUMENT.exception(
+          "invalid value for parameter \"timezone\" in the property options");
+    } else if (!settings.isStandardMode()
+        && !ZoneNames.zoneOf(name).normalized().equals(ZoneOffset.UTC)) {
+      throw notInSqlite();
+    }
+    settings.setFirstZone(name);
+  }
+
+  private static SQLException notInSqlite() {
+    return DriverSqlState.INVALID_ARGUMENT.exception(
+        "a session of SQLite's kind has no settings for the property options; for a time zone, use"
+            + " the property timeZone");
   }
 
   /**

@@ -91,6 +91,16 @@ public final class Links {
     }
   }
 
+  /** Accepts only nodes that name the same kind of database as the latest one, from now on. */
+  public void keepKind() {
+    finder.requireKind(welcome.standardMode());
+  }
+
+  /** Whether the database has left the kind that this connection was opened for. */
+  public boolean isSwitched() {
+    return finder.isSwitched();
+  }
+
   /** Returns the connection to the leader if it is open, otherwise null. */
   public Link leaderIfOpen() {
     Link link = leader;

@@ -3,7 +3,6 @@ package dev.lockstep.jdbc.link;
 import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.Dialects;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
@@ -46,9 +45,22 @@ public final class NodeFinder {
   /** Why this client was last sent on or has passed a node over, in parentheses; or empty. */
   private volatile String redirection = "";
 
+  /** Whether the database must be of PostgreSQL's kind or of SQLite's; null if either will do. */
+  private volatile Boolean requiresStandardMode;
+
+  private volatile boolean isSwitched;
+
   public NodeFinder(Cluster cluster, ClientOptions options) {
     this.cluster = cluster;
     this.options = options;
+  }
+
+  void requireKind(boolean isStandardMode) {
+    requiresStandardMode = isStandardMode;
+  }
+
+  boolean isSwitched() {
+    return isSwitched;
   }
 
   private Hello hello() {
@@ -192,25 +204,30 @@ public final class NodeFinder {
       redirection = " (" + e.getMessage() + ")";
       throw e;
     }
-    requireDialect(link);
+    checkKind(link);
     return link;
   }
 
-  /** Closes a link to a node that would ignore the dialect, and so give other results. */
-  private void requireDialect(Link link) throws HandshakeRefusedException {
-    if (Dialects.isPostgresql(options.properties())
-        && link.welcome().version() < Dialects.VERSION) {
-      link.close();
-      HandshakeRefusedException refused =
-          new HandshakeRefusedException(
-              link.address(),
-              new Failure(
-                  FailureKind.PROTOCOL,
-                  DriverSqlState.CONNECTION_NOT_ESTABLISHED.code(),
-                  "dialect=postgresql needs newer nodes: upgrade them"));
-      redirection = " (" + refused.getMessage() + ")";
-      throw refused;
+  /**
+   * Closes a link to a node with another kind of database, which would read the connection's SQL
+   * and values differently. A switch only ever leads from SQLite's kind to PostgreSQL's.
+   */
+  private void checkKind(Link link) throws IOException {
+    Boolean required = requiresStandardMode;
+    if (required == null || required == link.welcome().standardMode()) {
+      return;
     }
+    link.close();
+    if (required) {
+      throw new IOException(link.address() + " has not applied the switch of sql_mode yet");
+    }
+    isSwitched = true;
+    throw new HandshakeRefusedException(
+        link.address(),
+        new Failure(
+            FailureKind.STATEMENT,
+            DriverSqlState.ADMIN_SHUTDOWN.code(),
+            "the database was switched to PostgreSQL's kind: open a new connection"));
   }
 
   private Link connect(NodeAddress address, int timeoutMillis) throws IOException {

@@ -77,7 +77,7 @@ public final class ColumnFacts {
     boolean alias =
         connection == null
             || connection.settings().get(ConnectionProperty.COLUMN_NAMES)
-            || (isPostgresql() && !connection.settings().isSet(ConnectionProperty.COLUMN_NAMES));
+            || (isStandardMode() && !connection.settings().isSet(ConnectionProperty.COLUMN_NAMES));
     return alias ? columns.get(index).label() : nameInTable(index);
   }
 
@@ -125,19 +125,13 @@ public final class ColumnFacts {
   /**
    * Returns the schema of a column's table, or an empty string for an expression. A tool needs it
    * to save an edited value to the right table.
-   *
-   * @param only what a connection without real schemas calls {@code public}
    */
-  String schema(int index, String only) {
+  String schema(int index) {
     TableName table = table(index);
     if (table.name().isEmpty()) {
       return "";
     }
-    return table.isInPublic() && !isSet(ConnectionProperty.REAL_SCHEMAS) ? only : table.schema();
-  }
-
-  boolean isPostgresql() {
-    return connection != null && connection.isPostgresql();
+    return isStandardMode() ? table.schema() : OwningConnection.SCHEMA;
   }
 
   boolean isStandardMode() {
@@ -190,9 +184,10 @@ public final class ColumnFacts {
       throw e;
     }
     List<Column> now = answer.columns().stream().map(DescribedColumn::column).toList();
-    // Under the dialect, bound values may have completed the types, so only the labels must match.
+    // In PostgreSQL's kind, bound values may have completed the types, so only the labels must
+    // match.
     boolean matches =
-        isPostgresql() ? labelsOf(now).equals(labelsOf(columns)) : now.equals(columns);
+        isStandardMode() ? labelsOf(now).equals(labelsOf(columns)) : now.equals(columns);
     return matches ? answer.columns() : List.of();
   }
 }

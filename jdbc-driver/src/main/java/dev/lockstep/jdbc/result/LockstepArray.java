@@ -47,7 +47,7 @@ public final class LockstepArray implements Array, ArrayLiteral.Source {
   LockstepArray(OwningConnection connection, String elementTypeName, String literal) {
     this(
         connection,
-        connection.isPostgresql()
+        connection.isStandardMode()
             ? connection.moments().in(ZoneId.systemDefault())
             : connection.moments(),
         elementTypeName,
@@ -98,16 +98,16 @@ public final class LockstepArray implements Array, ArrayLiteral.Source {
 
   @Override
   public String getBaseTypeName() {
-    return isPostgresql() ? postgresType().name() : elementType.name();
+    return isStandardMode() ? postgresType().name() : elementType.name();
   }
 
   @Override
   public int getBaseType() {
-    return isPostgresql() ? postgresType().jdbcType() : elementType.jdbcType();
+    return isStandardMode() ? postgresType().jdbcType() : elementType.jdbcType();
   }
 
-  private boolean isPostgresql() {
-    return connection != null && connection.isPostgresql();
+  private boolean isStandardMode() {
+    return connection != null && connection.isStandardMode();
   }
 
   private PostgresType postgresType() {

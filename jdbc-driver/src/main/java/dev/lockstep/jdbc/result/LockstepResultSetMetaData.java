@@ -31,9 +31,9 @@ public sealed class LockstepResultSetMetaData implements ResultSetMetaData, Self
     this.types = new DeclaredType[columns.size()];
   }
 
-  /** Returns the metadata in the connection's dialect. */
+  /** Returns the metadata for the database's kind. */
   public static LockstepResultSetMetaData of(List<Column> columns, ColumnFacts facts) {
-    return facts.isPostgresql()
+    return facts.isStandardMode()
         ? new PostgresResultSetMetaData(columns, facts)
         : new LockstepResultSetMetaData(columns, facts);
   }
@@ -157,7 +157,7 @@ public sealed class LockstepResultSetMetaData implements ResultSetMetaData, Self
 
   @Override
   public String getSchemaName(int column) throws SQLException {
-    return facts.schema(index(column), facts.isPostgresql() ? "" : OwningConnection.SCHEMA);
+    return facts.schema(index(column));
   }
 
   @Override

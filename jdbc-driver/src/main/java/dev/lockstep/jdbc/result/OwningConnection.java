@@ -24,13 +24,10 @@ public interface OwningConnection extends Connection {
 
   MomentFormat moments();
 
-  /** Whether the database was in the standard SQL mode as of the connection's last request. */
+  /** Whether the database is of PostgreSQL's kind. */
   boolean isStandardMode();
 
-  /** Whether the connection has {@code dialect=postgresql}. */
-  boolean isPostgresql();
-
-  /** Returns the zone that SET TIME ZONE changes, or null without the dialect of PostgreSQL. */
+  /** Returns the zone that SET TIME ZONE changes, or null in SQLite's kind. */
   ZoneId sessionZone();
 
   /** Whether a decimal that its column cannot hold is rounded instead of rejected. */

@@ -91,8 +91,7 @@ public final class RowEditor {
   /** Returns the table for a statement. Without its schema, the search path might find another. */
   private String target() {
     TableName name = TableName.ofStored(table);
-    boolean needsSchema = !name.isInPublic() || connection.transactions().hasRealSchemas();
-    return needsSchema && isStandardMode() ? name.quoted() : SqlText.quotedName(table);
+    return isStandardMode() ? name.quoted() : SqlText.quotedName(table);
   }
 
   private String findOrigins() throws SQLException {

@@ -73,7 +73,7 @@ public final class ConnectionSession {
     return settings.current().get(name);
   }
 
-  /** Returns the session's time zone, or null without the dialect of PostgreSQL. */
+  /** Returns the session's time zone, or null in SQLite's kind. */
   public ZoneId zone() {
     String name = get(SessionSettings.TIME_ZONE);
     return name == null ? firstZone : ZoneNames.zoneOf(name);

@@ -34,9 +34,13 @@ final class SessionRunner {
 
   private static final String STATEMENT_TIMEOUT = "statement_timeout";
 
-  /** The settings that have an effect in the dialect of PostgreSQL, besides the custom ones. */
-  private static final Set<String> OF_THE_DIALECT =
-      Set.of(SessionSettings.TIME_ZONE, SessionSettings.LOCK_TIMEOUT, STATEMENT_TIMEOUT);
+  /** The settings that the driver gives their effect, besides the custom ones. */
+  private static final Set<String> OWN =
+      Set.of(
+          SessionSettings.SEARCH_PATH,
+          SessionSettings.TIME_ZONE,
+          SessionSettings.LOCK_TIMEOUT,
+          STATEMENT_TIMEOUT);
 
   /** The settings whose value stays as it is when a node accepts a SET. */
   private static final Pattern CONSTANT =
@@ -67,10 +71,11 @@ final class SessionRunner {
 
   /** Executes a request that changes the session. Returns null for any other request. */
   Execution execute(ExecutionRequest request) throws SQLException {
+    if (!transactions.isStandardMode()) {
+      return null;
+    }
     for (StatementCall call : request.calls()) {
-      if (!SqlTraits.of(call.sql()).mayChangeSession()
-          || !client.welcome().standardMode()
-          || client.welcome().version() < SessionSettings.VERSION) {
+      if (!SqlTraits.of(call.sql()).mayChangeSession()) {
         continue;
       }
       List<Piece> pieces = SessionScript.piecesOf(call.sql());
@@ -85,7 +90,6 @@ final class SessionRunner {
         return executeScript(request, pieces);
       } else if (!isBatch
           && pieces.size() > 1
-          && transactions.isPostgresql()
           && SessionScript.controlsTransactions(pieces, mayBeOneTransaction(call))) {
         return executeScript(request, pieces);
       }
@@ -106,20 +110,13 @@ final class SessionRunner {
           || SettingScopes.isCustom(set.name())
           || (set.name().equals(SessionStatement.ROLE) && set.value() != null)
           || (isOwn(set.name()) && !isNoTimeout);
-    } else if (statement instanceof SessionStatement.Calls select) {
-      // Every dump of PostgreSQL begins with such a call.
-      return transactions.hasRealSchemas()
-          || select.calls().size() > 1
-          || !select.calls().get(0).arguments().equals(List.of("'search_path'", "''", "false"));
     }
     return statement != null;
   }
 
   /** Whether the driver gives the setting its effect. A node judges the others. */
   private boolean isOwn(String name) {
-    return SettingScopes.isCustom(name)
-        || (transactions.isPostgresql() && OF_THE_DIALECT.contains(name))
-        || (transactions.hasRealSchemas() && name.equals(SessionSettings.SEARCH_PATH));
+    return SettingScopes.isCustom(name) || OWN.contains(name);
   }
 
   /**

@@ -10,11 +10,9 @@ import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.text.StatementTexts;
 import dev.lockstep.jdbc.text.TransactionControl;
 import dev.lockstep.protocol.Expectation;
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.SqlModes;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.time.ZoneId;
 
 /**
  * Runs a connection's statements, in autocommit mode or in its current transaction, and begins and
@@ -53,8 +51,7 @@ public final class SessionTransactions {
     this.client = client;
     this.warnings = warnings;
     this.onEnd = onEnd;
-    this.session =
-        new ConnectionSession(client, settings.isPostgresql() ? ZoneId.systemDefault() : null);
+    this.session = new ConnectionSession(client, settings.firstZone());
     client.describeWith(session::changed);
     this.sessionRunner = new SessionRunner(this, client, session);
     this.explicit = new ExplicitTransaction(client, session);
@@ -75,13 +72,6 @@ public final class SessionTransactions {
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
   }
 
-  /** Whether the connection has asked for real schemas, and its node knows them. */
-  public boolean hasRealSchemas() {
-    return settings.get(ConnectionProperty.REAL_SCHEMAS)
-        && client.welcome().standardMode()
-        && client.welcome().version() >= SessionSettings.SCHEMAS_VERSION;
-  }
-
   public ConnectionSession session() {
     return session;
   }
@@ -90,8 +80,8 @@ public final class SessionTransactions {
     return isolation;
   }
 
-  boolean isPostgresql() {
-    return settings.isPostgresql();
+  boolean isStandardMode() {
+    return settings.isStandardMode();
   }
 
   public boolean isReadOnly() {
@@ -212,7 +202,7 @@ public final class SessionTransactions {
       warn(
           new SQLWarning(
               "there is no transaction to commit", DriverSqlState.NO_TRANSACTION.code()));
-    } else if (isPostgresql()) {
+    } else if (isStandardMode()) {
       controlAsPostgres(control);
     } else {
       control(control);
@@ -222,7 +212,7 @@ public final class SessionTransactions {
 
   private boolean isRepeatedBegin(TransactionControl control) {
     return control == TransactionControl.BEGIN
-        && isPostgresql()
+        && isStandardMode()
         && (explicit.isOpen() || client.isInTransaction());
   }
 

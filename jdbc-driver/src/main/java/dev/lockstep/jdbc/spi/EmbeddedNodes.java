@@ -19,6 +19,15 @@ public interface EmbeddedNodes {
   Address open(String place) throws SQLException;
 
   /**
+   * Like {@link #open(String)}.
+   *
+   * @param sqliteMode whether a database that is founded now gets SQLite's kind
+   */
+  default Address open(String place, boolean sqliteMode) throws SQLException {
+    return open(place);
+  }
+
+  /**
    * The connection details of an embedded node.
    *
    * @param database the name of the node's first database

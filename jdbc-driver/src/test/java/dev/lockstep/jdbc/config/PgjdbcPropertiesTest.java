@@ -7,27 +7,103 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.protocol.Isolation;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PgjdbcPropertiesTest {
-  /** Puts the dialect last, where it must still count. */
+  private static final DatabaseTraits UPGRADED = new DatabaseTraits(true, Isolation.SERIALIZABLE);
+
   private static ConnectionSettings with(String properties) throws SQLException {
-    return ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties + "&dialect=postgresql", null);
+    return ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+  }
+
+  private static ConnectionSettings with(String properties, String database) throws SQLException {
+    return with(properties)
+        .forDatabase(
+            switch (database) {
+              case "new" -> DatabaseTraits.POSTGRESQL;
+              case "upgraded" -> UPGRADED;
+              default -> DatabaseTraits.SQLITE;
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "new, '', readCommitted",
+    "upgraded, '', serializable",
+    "sqlite, '', alwaysSerializable",
+    "new, isolation=serializable, serializable",
+    "upgraded, isolation=readCommitted, readCommitted",
+    "upgraded, sqlMode=standard, serializable",
+    "upgraded, dialect=lockstep, serializable",
+    "upgraded, dialect=postgresql, readCommitted",
+    "upgraded, dialect=postgresql15, readCommitted",
+    "upgraded, isolation=serializable&dialect=postgresql15, serializable"
+  })
+  void databaseGivesTheLevelUnlessTheUrlDoes(String database, String properties, String level)
+      throws SQLException {
+    assertThat(with(properties, database).text(ConnectionProperty.ISOLATION)).isEqualTo(level);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "realSchemas",
+        "numericOids",
+        "literalFloats",
+        "longQuotients",
+        "pgConnection",
+        "requireRollback"
+      })
+  void retiredFlagMayBeTrueButNotFalse(String flag) throws SQLException {
+    with(flag + "=true").checkKind();
+    with(flag + "=false", "sqlite").checkKind();
+
+    assertThat(with(flag + "=true").warnings()).isEmpty();
+    assertThatThrownBy(with(flag + "=false")::checkKind)
+        .hasMessageContainingAll("remove " + flag + "=false", "UPGRADING");
+    assertThatThrownBy(() -> with(flag + "=perhaps")).hasMessageContaining("not allowed");
   }
 
   @Test
-  void dialectChangesDefaultsOnly() throws SQLException {
-    ConnectionSettings implied = with("");
-    ConnectionSettings explicit = with("isolation=serializable&requireRollback=false");
+  void onlySqlitesKindGoesOnAfterAConflict() throws SQLException {
+    assertThat(with("").clientOptions(0).requireRollback()).isTrue();
+    assertThat(with("", "sqlite").clientOptions(0).requireRollback()).isFalse();
+    assertThat(with("requireRollback=true", "sqlite").clientOptions(0).requireRollback()).isTrue();
+  }
 
-    assertThat(implied.get(ConnectionProperty.SQL_MODE)).isTrue();
-    assertThat(implied.get(ConnectionProperty.REQUIRE_ROLLBACK)).isTrue();
-    assertThat(implied.get(ConnectionProperty.ISOLATION)).contains(Isolation.READ_COMMITTED);
-    assertThat(explicit.get(ConnectionProperty.REQUIRE_ROLLBACK)).isFalse();
-    assertThat(explicit.get(ConnectionProperty.ISOLATION)).contains(Isolation.SERIALIZABLE);
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "timeZone=Europe/Berlin",
+        "dateTimeFormat=epochMillis",
+        "dateTimePattern=yyyy",
+        "localtime=UTC",
+        "typeNames=full"
+      })
+  void propertyThatOnlySqlitesKindHonorsIsRefusedInPostgresqls(String property)
+      throws SQLException {
+    with(property, "sqlite").checkKind();
+
+    assertThatExceptionOfType(SQLException.class)
+        .isThrownBy(with(property)::checkKind)
+        .satisfies(e -> assertThat(e.getSQLState()).isEqualTo("55000"));
+  }
+
+  @Test
+  void optionsGiveTheFirstZone() throws SQLException {
+    ConnectionSettings settings = with("options=-c%20timezone=asia/tokyo");
+
+    assertThat(settings.firstZone()).isEqualTo(ZoneId.of("Asia/Tokyo"));
+    assertThat(settings.clientOptions(0).properties())
+        .containsEntry("setting.timezone", "Asia/Tokyo");
+    assertThat(with("options=-c%20TimeZone=UTC", "sqlite").warnings()).isEmpty();
+    assertThatThrownBy(() -> settings.forDatabase(DatabaseTraits.SQLITE))
+        .hasMessageContaining("the property timeZone");
   }
 
   @Test
@@ -41,58 +117,66 @@ final class PgjdbcPropertiesTest {
   }
 
   @Test
-  void postgresql15HasTheDefaultsOfPostgresqlAndGreetsAsIt() throws SQLException {
-    ConnectionSettings settings =
-        ConnectionUrl.parse("jdbc:lockstep://h/db?dialect=postgresql15", null);
+  void plainUrlAsksANodeOfProtocol6ForPostgresql() throws SQLException {
+    ConnectionSettings settings = with("");
 
     assertThat(settings.get(ConnectionProperty.ISOLATION)).contains(Isolation.READ_COMMITTED);
     assertThat(settings.text(ConnectionProperty.DATABASE_PRODUCT_NAME)).isEqualTo("PostgreSQL");
-    assertThat(settings.clientOptions(0).properties()).containsEntry("dialect", "postgresql");
+    assertThat(settings.clientOptions(0).properties())
+        .containsEntry("dialect", "postgresql")
+        .containsEntry("setting.lockstep.real_schemas", "on")
+        .containsEntry("setting.lockstep.numeric_oids", "on")
+        .containsEntry("setting.lockstep.literal_floats", "on")
+        .containsEntry("setting.lockstep.long_quotients", "on");
+    assertThat(with("", "sqlite").clientOptions(0).properties()).doesNotContainKey("dialect");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "dialect=lockstep, false",
-    "dialect=postgresql, false",
-    "dialect=postgresql15, true",
-    "dialect=postgresql15&autosave=always, false",
-    "dialect=postgresql&autosave=never, true",
-    "dialect=postgresql&autosave=CONSERVATIVE, true",
-    "autosave=never, true"
+    "sqlite, '', false",
+    "new, '', true",
+    "upgraded, '', true",
+    "new, dialect=lockstep, true",
+    "new, dialect=postgresql, true",
+    "new, autosave=always, false",
+    "new, autosave=CONSERVATIVE, true",
+    "sqlite, autosave=never, true"
   })
-  void autosaveDecidesWhetherAFailedStatementAborts(String properties, boolean aborts)
-      throws SQLException {
-    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+  void autosaveDecidesWhetherAFailedStatementAborts(
+      String database, String properties, boolean aborts) throws SQLException {
+    ConnectionSettings settings = with(properties, database);
 
     assertThat(settings.get(ConnectionProperty.AUTOSAVE)).isEqualTo(aborts);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "dialect=lockstep, true",
-    "dialect=postgresql, true",
-    "dialect=postgresql15, false",
-    "dialect=postgresql15&certifyQueries=true, true",
-    "certifyQueries=false, false"
+    "sqlite, '', true",
+    "new, '', false",
+    "upgraded, isolation=readCommitted, true",
+    "upgraded, dialect=postgresql15, false",
+    "new, dialect=postgresql, true",
+    "new, certifyQueries=false&dialect=postgresql, false",
+    "new, certifyQueries=true, true",
+    "sqlite, certifyQueries=false, false"
   })
-  void onlyTheNewDialectLeavesQueriesUncertified(String properties, boolean certifies)
-      throws SQLException {
-    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+  void queriesStayCertifiedForProgramsThatRelyOnIt(
+      String database, String properties, boolean certifies) throws SQLException {
+    ConnectionSettings settings = with(properties, database);
 
     assertThat(settings.clientOptions(0).transaction().certifiesQueries()).isEqualTo(certifies);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "dialect=lockstep, 600000",
-    "dialect=postgresql, 600000",
-    "dialect=postgresql15, 0",
-    "dialect=postgresql15&transactionTimeout=1m, 60000",
-    "transactionTimeout=0, 0"
+    "sqlite, '', 600000",
+    "new, '', 0",
+    "new, transactionTimeout=1m, 60000",
+    "sqlite, transactionTimeout=0, 0"
   })
-  void onlyTheNewestDialectLeavesTheDurationOfTransactionsOpen(String properties, int millisMax)
-      throws SQLException {
-    ConnectionSettings settings = ConnectionUrl.parse("jdbc:lockstep://h/db?" + properties, null);
+  void onlySqlitesKindLimitsTheDurationOfTransactions(
+      String database, String properties, int millisMax) throws SQLException {
+    ConnectionSettings settings = with(properties, database);
 
     assertThat(settings.get(ConnectionProperty.TRANSACTION_TIMEOUT)).isEqualTo(millisMax);
   }
@@ -103,8 +187,8 @@ final class PgjdbcPropertiesTest {
     Properties without = new Properties();
     without.setProperty("dialect", "lockstep");
 
-    assertThat(ConnectionUrl.parse(url, null).isPostgresql()).isTrue();
-    assertThat(ConnectionUrl.parse(url, without).isPostgresql()).isFalse();
+    assertThat(ConnectionUrl.parse(url, null).namesDialect()).isTrue();
+    assertThat(ConnectionUrl.parse(url, without).namesDialect()).isFalse();
     assertThat(ConnectionUrl.forPgjdbc(ConnectionUrl.parse(url, null).nodes(), "db"))
         .isEqualTo("jdbc:postgresql://a:7400,[::1]:7/db");
     assertThat(ConnectionUrl.isAccepted("jdbc:postgresql://a/db?dialect=postgresql")).isFalse();
@@ -142,7 +226,10 @@ final class PgjdbcPropertiesTest {
     "socketFactory=a.B, concerns security",
     "sslcert=client.crt, use sslmode",
     "isolaton=serializable, was isolation meant",
-    "options=fast, -c name=value"
+    "options=fast, -c name=value",
+    "options=-c%20TimeZone=Mars, invalid value",
+    "dialect=oracle, not allowed",
+    "dialect=postgresql15&sqlMode=sqlite, contradicts"
   })
   void whatCouldMisleadIsRefused(String property, String message) {
     assertThatExceptionOfType(SQLException.class)

@@ -1,0 +1,50 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.config.ConnectionSettings;
+import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.ServerMessage.Welcome;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneOffset;
+
+/**
+ * Keeps sessions outside UTC from an upgraded database. A plain URL of 0.5.0 has stored instants in
+ * its timestamp columns as times in UTC, and such a session would read them as local times.
+ */
+final class TimestampGuard {
+  private static final String TIMESTAMP_COLUMNS =
+      "SELECT 1 FROM sqlite_schema t, pragma_table_xinfo(t.name) c"
+          + " WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'"
+          + " AND (upper(c.type) GLOB '*TIMESTAMP*' OR upper(c.type) GLOB '*DATETIME*') LIMIT 1";
+
+  private TimestampGuard() {}
+
+  static void check(LockstepConnection connection) throws SQLException {
+    ConnectionSettings settings = connection.settings();
+    if (settings.isStandardMode()
+        && !settings.namesDialect()
+        && !settings.firstZone().normalized().equals(ZoneOffset.UTC)
+        && hasUtcTimestamps(connection)) {
+      throw DriverSqlState.WRONG_SQL_MODE.exception(
+          "this upgraded database may hold timestamps in UTC, which would seem to move in the time"
+              + " zone "
+              + settings.firstZone()
+              + ". Run in UTC; or connect with options=-c%20TimeZone=UTC, convert the timestamp"
+              + " columns, and confirm with ALTER DATABASE SET timestamps = local. See \"From"
+              + " 0.5.0\" in UPGRADING.md");
+    }
+  }
+
+  private static boolean hasUtcTimestamps(LockstepConnection connection) throws SQLException {
+    String setting = connection.client().welcome().settings().get(Welcome.TIMESTAMPS);
+    if (setting != null) {
+      return !setting.equals("local");
+    }
+    // A node of 0.5.0 does not say whether there are such columns.
+    try (Statement statement = connection.createStatement();
+        ResultSet column = statement.executeQuery(TIMESTAMP_COLUMNS)) {
+      return column.next();
+    }
+  }
+}
