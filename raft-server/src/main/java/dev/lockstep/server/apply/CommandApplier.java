@@ -14,6 +14,7 @@ import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.FoundDatabase;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RecordHistory;
@@ -229,6 +230,15 @@ final class CommandApplier {
       }
       // StateWriter carries out a restore itself, and passes on only a refused one.
       case RESTORE_UPLOAD -> pending.outcome();
+      case FOUND_DATABASE -> {
+        FoundDatabase found = (FoundDatabase) command;
+        if (connection.readApplied().index() == 0) {
+          connection.raiseFormat(found.entryFormat(), found.randomKey());
+          found.content().writeTo(connection.writer(), found.entryFormat());
+          runner.schemaMayHaveChanged();
+        }
+        yield Done.INSTANCE;
+      }
       case RAISE_FORMAT -> {
         RaiseFormat raise = (RaiseFormat) command;
         connection.raiseFormat(raise.agreed(), raise.randomKey());

@@ -7,6 +7,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.FixContent;
+import dev.lockstep.server.command.FoundDatabase;
 import dev.lockstep.server.command.Mark;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RecordHistory;
@@ -209,6 +210,10 @@ final class PendingCommand {
     return command instanceof Checkpoint || command instanceof FixContent;
   }
 
+  boolean changesFormat() {
+    return command instanceof RaiseFormat || command instanceof FoundDatabase;
+  }
+
   boolean isVacuum() {
     return command instanceof ExecuteCommand execute
         && execute.statements().size() == 1
@@ -235,7 +240,7 @@ final class PendingCommand {
     return voided
         || command instanceof RecordHistory
         || (command instanceof UploadPart part && part.offset() == 0)
-        || command instanceof RaiseFormat
+        || changesFormat()
         || (command instanceof BuildIndex build && build.changesSchema())
         || ScriptContext.containsDefinition(statements());
   }

@@ -2,7 +2,7 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.CommandType;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.confirm.ResultReport;
@@ -263,8 +263,14 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   @Override
   public Optional<String> refusal(byte[] entry) {
-    int needed = RaiseFormat.isEntry(entry) ? writer.format() : Command.formatOf(entry);
+    if (CommandType.FOUND_DATABASE.isTypeOf(entry)) {
+      return Optional.empty();
+    } else if (!isFounded()) {
+      return Optional.of("the database is being founded");
+    }
     int agreed = writer.format();
+    // The entry that raises the format may use it already.
+    int needed = CommandType.RAISE_FORMAT.isTypeOf(entry) ? agreed : Command.formatOf(entry);
     return needed <= agreed
         ? Optional.empty()
         : Optional.of(
@@ -275,6 +281,11 @@ public final class Replica implements StateMachine, AutoCloseable {
                 + ": it is available when all members run a version that reads format "
                 + needed
                 + "; 'lockstep status' says which do not");
+  }
+
+  /** Whether this replica has applied a command, so that the database's kind is settled. */
+  public boolean isFounded() {
+    return appliedIndex() > 0;
   }
 
   /** Users and rights, as of the last commit. */

@@ -2,7 +2,6 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.command.Mark;
-import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.CommitDoubt;
@@ -176,7 +175,7 @@ public final class StuckEntries {
   /** Returns the index up to which the commands run under the current format. */
   private static long endOfFormat(List<PendingCommand> commands) {
     for (PendingCommand command : commands) {
-      if (command.command() instanceof RaiseFormat) {
+      if (command.changesFormat()) {
         return command.index();
       }
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -39,12 +39,12 @@ public final class BackupSettings {
     if (settings.isEmpty()) {
       return;
     }
-    try (SqliteWriter writer = SqliteWriter.open(file);
-        StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
       DatabaseSettings.createTable(writer);
       for (Map.Entry<String, String> setting : settings.entrySet()) {
-        String alter = "ALTER DATABASE SET " + setting.getKey() + " = " + setting.getValue();
-        writer.execute(analyzer.analyze(alter).statements().get(0).sql());
+        writer.execute(
+            DatabaseSettings.change(
+                SqlNames.lower(setting.getKey()), SqlNames.lower(setting.getValue())));
       }
     } catch (StatementException e) {
       throw new BackupException(

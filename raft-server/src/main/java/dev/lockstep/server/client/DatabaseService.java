@@ -33,6 +33,7 @@ import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -63,7 +64,6 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final Conversations conversations = new Conversations();
   private final SharedComponents shared;
   private final Logins logins;
-  private final InitialSqlMode initialMode;
   private final AtomicLong lastConnection = new AtomicLong();
   private final SecureRandom random = new SecureRandom();
   private final Future<?> sweeper;
@@ -131,11 +131,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             SWEEP_MILLIS,
             "the periodic check of connections and transactions",
             this::sweep);
-    InternalClient client = new InternalClient(database.timer(), this::internalConversation);
-    this.initialMode = new InitialSqlMode(database, client);
-    initialMode.start();
     if (database.isFirst()) {
-      FirstAdministrator.await(database, client);
+      FirstAdministrator.await(
+          database, new InternalClient(database.timer(), this::internalConversation));
     }
   }
 
@@ -202,9 +200,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();
-    ClientMode mode =
-        new ClientMode(
-            database, hello, () -> caller.kind() != Caller.Kind.NODE && initialMode.isPending());
+    ClientMode mode = new ClientMode(database, hello);
     Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
     Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, traits);
     DatabaseConversation conversation =
@@ -229,7 +225,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             database.topology(),
             proof,
             mode.welcomedAsStandard(),
-            database.membership().history()),
+            database.membership().history(),
+            database.replica().settings().forClients()),
         conversation,
         null,
         null);
@@ -270,7 +267,10 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(
         "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");
-    values.put("setting.sqlModePending", initialMode.isPending() ? "standard" : "");
+    values.put("setting.defaultIsolation", database.replica().settings().defaultIsolation());
+    values.put(
+        "setting.timestamps",
+        database.replica().settings().forClients().get(DatabaseSettings.TIMESTAMPS));
     values.put("workers.active", String.valueOf(workers.active()));
     values.put("workers.queued", String.valueOf(workers.queued()));
     values.put("readers.inUse", String.valueOf(readers.leased()));

@@ -30,13 +30,6 @@ final class InternalClient implements ClientConnection {
     this.newConversation = newConversation;
   }
 
-  /** Runs a linearizable query, and tells whether it has found a row. */
-  CompletableFuture<Boolean> findsRow(String sql) {
-    return converse(conversation -> ask(conversation, request(SessionId.NONE, sql)))
-        .thenApply(answer ->
-            ((ServerMessage.Executed) answer).results().get(0).rows().batch().rowCount() > 0);
-  }
-
   /** Runs a write in a session of its own. Fails unless this node is the leader. */
   CompletableFuture<?> write(String sql) {
     SessionId session = SessionId.random();
@@ -84,7 +77,7 @@ final class InternalClient implements ClientConnection {
   private static ClientMessage request(SessionId session, String sql) {
     return new ClientMessage.Execute(
         session,
-        session.isNone() ? 0 : 1,
+        1,
         0,
         null,
         false,

@@ -27,13 +27,14 @@ public sealed interface Command
         RecordHistory,
         UploadPart,
         RestoreUpload,
-        BuildIndex {
+        BuildIndex,
+        FoundDatabase {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
    * members can read it ({@link RaiseFormat}); until then, no entry may use that format.
    */
-  int FORMAT_VERSION = 6;
+  int FORMAT_VERSION = 7;
 
   /**
    * The maximum size of an encoded command. It is large enough for any request that fits in a frame
@@ -162,6 +163,7 @@ public sealed interface Command
           case RECORD_HISTORY -> RecordHistory.decode(database, in);
           case UPLOAD_PART -> UploadPart.decode(database, in);
           case BUILD_INDEX -> BuildIndex.decode(database, in);
+          case FOUND_DATABASE -> FoundDatabase.decode(database, version, in);
           case RESTORE_UPLOAD -> RestoreUpload.decode(database, in);
         };
     in.expectEnd();

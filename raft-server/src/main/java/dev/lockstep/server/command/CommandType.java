@@ -23,7 +23,8 @@ public enum CommandType {
   RECORD_HISTORY(14),
   UPLOAD_PART(15),
   RESTORE_UPLOAD(16),
-  BUILD_INDEX(17);
+  BUILD_INDEX(17),
+  FOUND_DATABASE(18);
 
   private static final CommandType[] VALUES = values();
 
@@ -35,6 +36,11 @@ public enum CommandType {
 
   int code() {
     return code;
+  }
+
+  /** Whether an encoded entry without a mark is of this type. */
+  public boolean isTypeOf(byte[] entry) {
+    return entry.length > 1 && entry[1] == code;
   }
 
   static CommandType ofCode(int code) {

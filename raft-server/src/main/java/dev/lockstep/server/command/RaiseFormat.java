@@ -26,16 +26,6 @@ public record RaiseFormat(String database, int agreed, RandomKey randomKey) impl
     this(database, agreed, null);
   }
 
-  /**
-   * Whether the encoded entry is a {@code RaiseFormat} command. Such an entry may itself use the
-   * new format, before the cluster has switched to that format.
-   */
-  public static boolean isEntry(byte[] entry) {
-    WireReader in = new WireReader(entry);
-    in.readByte();
-    return in.readByte() == CommandType.RAISE_FORMAT.code();
-  }
-
   @Override
   public CommandType type() {
     return CommandType.RAISE_FORMAT;
@@ -64,10 +54,14 @@ public record RaiseFormat(String database, int agreed, RandomKey randomKey) impl
     if (in.remaining() == 0) {
       return new RaiseFormat(database, agreed);
     }
+    return new RaiseFormat(database, agreed, readKey(in));
+  }
+
+  static RandomKey readKey(WireReader in) {
     byte[] key = in.readBytes(RandomKey.BYTES, "bytes of a key");
     if (key.length != RandomKey.BYTES) {
       throw new ProtocolException("a key of " + key.length + " bytes");
     }
-    return new RaiseFormat(database, agreed, new RandomKey(key));
+    return new RandomKey(key);
   }
 }

@@ -64,6 +64,7 @@ final class DefinitionRunner {
       hasDefined = true;
       // Objects from before the catalog keep their OIDs, whatever this definition does to others.
       watchNewObjects();
+      confirmUnusedTimestamps();
     } else if (DefaultPrivileges.isChange(sql) || (defaults != null && AccessTable.isChange(sql))) {
       // The objects so far get the default privileges so far, and a REVOKE must find them.
       reconcileCatalog();
@@ -119,6 +120,13 @@ final class DefinitionRunner {
       if (defaults != null) {
         defaults.grantOnNewObjects();
       }
+    }
+  }
+
+  private void confirmUnusedTimestamps() throws SQLException {
+    if (connection.hasAgreedOn(FirstFormat.UPGRADE_GUARDS)
+        && SqlMode.isStandard(connection.writer().connection())) {
+      DatabaseSettings.confirmUnusedTimestamps(connection.writer());
     }
   }
 
@@ -198,7 +206,7 @@ final class DefinitionRunner {
     }
     if (connection.hasAgreedOn(FirstFormat.DROP_GUARD)) {
       if (DatabaseSettings.isSwitch(sql)) {
-        DatabaseSettings.storeDefaultsIfNew(connection.writer());
+        DatabaseSettings.storeDefaultsIfNew(connection.writer(), connection.readFormat());
       }
       return defineGuarded(statement, run);
     }

@@ -208,13 +208,6 @@ final class CopyProblems {
   }
 
   private void requests(MemberStatus member) {
-    if (member.leads() && !member.text("setting.sqlModePending").isEmpty()) {
-      scope.add(
-          ProblemKind.SQL_MODE_PENDING,
-          "",
-          "The new database switches to the standard SQL mode as soon as all nodes run.",
-          "Start them; statements wait until then.");
-    }
     for (String reason : member.text("crash.refused").split("\t", -1)) {
       if (!reason.isEmpty()) {
         scope.add(

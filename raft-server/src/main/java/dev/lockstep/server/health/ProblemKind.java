@@ -44,7 +44,6 @@ public enum ProblemKind {
   TIME_AHEAD(Severity.WARNING, "operations/runbooks/WRONG-CLOCK.md"),
   VERSIONS_DIFFER(Severity.WARNING, "operations/UPGRADING.md#upgrade-a-cluster"),
   FORMAT_HELD_BACK(Severity.WARNING, "operations/UPGRADING.md#data-formats"),
-  SQL_MODE_PENDING(Severity.WARNING, "operations/runbooks/NODE-DOWN.md"),
   STATEMENT_REFUSED(Severity.WARNING, "reference/LIMITS.md#statements-that-kill-a-node"),
 
   COPY_SET_ASIDE(Severity.NOTICE, "operations/MONITORING.md#copies-that-are-set-aside"),

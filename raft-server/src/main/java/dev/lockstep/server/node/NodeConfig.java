@@ -6,6 +6,7 @@ import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.sql.catalog.Collations;
+import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.value.Collation;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -178,10 +179,10 @@ public record NodeConfig(
   }
 
   /**
-   * Returns a copy with a different newest readable format, so that upgrade tests can simulate
-   * other Lockstep versions.
+   * Returns a copy with another newest format: for founding an additional database in the format of
+   * the first, and for tests that play another version.
    */
-  NodeConfig withFormatMax(int newFormatMax) {
+  public NodeConfig withFormatMax(int newFormatMax) {
     return changed(copy -> copy.formatMax = newFormatMax);
   }
 
@@ -200,6 +201,11 @@ public record NodeConfig(
   /** Any collation but {@code C} needs the standard mode. */
   public NodeConfig withCollation(String newCollation) {
     return changed(copy -> copy.collation = newCollation);
+  }
+
+  /** Returns what the database begins with if this node founds it. */
+  public EmptyDatabase emptyDatabase() {
+    return new EmptyDatabase(standardMode, Collations.builtIn(collation));
   }
 
   /** Throws {@link IllegalArgumentException} unless a new database can have this collation. */
@@ -233,8 +239,6 @@ public record NodeConfig(
       copy.dataDirectory = directory;
       copy.members = group;
       copy.origin = newOrigin;
-      copy.standardMode = false;
-      copy.collation = DEFAULT_COLLATION;
     });
   }
 

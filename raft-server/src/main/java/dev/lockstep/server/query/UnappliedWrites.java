@@ -236,6 +236,7 @@ final class UnappliedWrites {
           RECORD_HISTORY,
           UPLOAD_PART,
           RESTORE_UPLOAD,
+          FOUND_DATABASE,
           RAISE_FORMAT,
           SET_CLOCK,
           TRIM_FEED,

@@ -27,6 +27,9 @@ public interface Membership {
    */
   boolean awaitsFeedRestart();
 
+  /** Describes the members that hold the format back. Empty unless this node leads. */
+  String formatWaitsFor();
+
   /**
    * Performs a membership change, if this node is the leader. Blocks until the change is committed
    * or rejected.

@@ -24,7 +24,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 public final class ServedDatabase {
   private final ServiceOptions options;
   private final Membership membership;
-  private final InitialFormat initialFormat;
   private final ReplicatedLog log;
   private final Replica replica;
   private final TransactionRegistry transactions;
@@ -39,7 +38,6 @@ public final class ServedDatabase {
   public ServedDatabase(
       ServiceOptions options,
       Membership membership,
-      InitialFormat initialFormat,
       ReplicatedLog log,
       Replica replica,
       TransactionRegistry transactions,
@@ -50,7 +48,6 @@ public final class ServedDatabase {
     this.clock = clock;
     this.options = options;
     this.membership = membership;
-    this.initialFormat = initialFormat;
     this.log = log;
     this.replica = replica;
     this.transactions = transactions;
@@ -73,10 +70,6 @@ public final class ServedDatabase {
 
   public Membership membership() {
     return membership;
-  }
-
-  public InitialFormat initialFormat() {
-    return initialFormat;
   }
 
   public ReplicatedLog log() {
@@ -130,10 +123,7 @@ public final class ServedDatabase {
 
   /** Like {@link #clockMillis}, as the {@link ClockValue} for a client's statements. */
   public long statementClock() {
-    long millis = clockMillis();
-    return replica.format() < FirstFormat.MICROSECONDS
-        ? millis
-        : ClockValue.of(millis, Instant.now());
+    return ClockValue.of(clockMillis(), Instant.now());
   }
 
   /** Returns an unpredictable random seed for a new command. */

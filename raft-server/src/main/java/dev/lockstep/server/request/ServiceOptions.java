@@ -17,8 +17,6 @@ import java.nio.file.Path;
  * @param login the authentication settings
  * @param readLease whether a leader with a lease answers linearizable reads without contacting its
  *     followers
- * @param standardMode whether a database without tables is switched to the standard SQL mode
- * @param collation the name of the default collation that it gets with that switch
  */
 public record ServiceOptions(
     String clusterId,
@@ -30,9 +28,7 @@ public record ServiceOptions(
     Path copies,
     ServiceLimits limits,
     LoginOptions login,
-    boolean readLease,
-    boolean standardMode,
-    String collation) {
+    boolean readLease) {
   /** Returns the file in the database's directory that records the running statements. */
   public Path crashRecord() {
     return copies.resolveSibling("running");

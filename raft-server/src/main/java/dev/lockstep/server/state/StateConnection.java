@@ -34,9 +34,8 @@ import java.util.Set;
  */
 public final class StateConnection implements SchemaAccess, AutoCloseable {
   /**
-   * The format of every newly created database, even if this version supports newer formats. Nodes
-   * of different versions may found a cluster together, and must start with identical data. A log
-   * entry raises the format later.
+   * The format of a file to which nothing has been applied, because an old log is replayed by its
+   * rules. The first command of a new log raises it.
    */
   static final int FIRST_FORMAT = 1;
 

@@ -15,6 +15,8 @@ import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
 import dev.lockstep.server.node.runtime.QuorumLossRecovery;
+import dev.lockstep.sql.file.EmptyDatabase;
+import dev.lockstep.sql.runtime.value.Collation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node founds, joins, reopens and deletes copies of databases, without a catalog. */
 @Tag("slow")
 final class HostedDatabasesIT {
+  private static final EmptyDatabase STANDARD = new EmptyDatabase(true, Collation.C);
+  private static final EmptyDatabase SQLITE = new EmptyDatabase(false, Collation.C);
+
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir Path data;
@@ -36,7 +41,7 @@ final class HostedDatabasesIT {
     List<NodeConfig> configs = TestNodes.configs(data, 2);
     try (LockstepNode one = start(configs.get(0));
         LockstepNode two = start(configs.get(1))) {
-      HostedDatabase founded = one.databases().found("billing", "id1", true, null);
+      HostedDatabase founded = one.databases().found("billing", "id1", STANDARD);
       fill(one, "billing", 7);
       HostedDatabase joined = two.databases().join("billing", "id1", founded.members().all());
 
@@ -58,7 +63,7 @@ final class HostedDatabasesIT {
     NodeConfig config = configs.get(1);
     try (LockstepNode founder = start(configs.get(0));
         LockstepNode node = start(config)) {
-      HostedDatabase founded = founder.databases().found("billing", "id1", false, null);
+      HostedDatabase founded = founder.databases().found("billing", "id1", SQLITE);
       fill(founder, "billing", 1);
       founded.latest().log().close();
       node.databases().join("billing", "id1", founded.members().all());
@@ -73,14 +78,14 @@ final class HostedDatabasesIT {
   void nameReturnsOnlyAfterItsCopyIsDeleted() throws Exception {
     try (LockstepNode node = start(TestNodes.single(data))) {
       Databases databases = node.databases();
-      HostedDatabase old = databases.found("billing", "id1", false, null);
+      HostedDatabase old = databases.found("billing", "id1", SQLITE);
       fill(node, "billing", 1);
-      assertThat(databases.found("billing", "id1", false, null)).isSameAs(old);
-      assertThatThrownBy(() -> databases.found("billing", "id2", false, null))
+      assertThat(databases.found("billing", "id1", SQLITE)).isSameAs(old);
+      assertThatThrownBy(() -> databases.found("billing", "id2", SQLITE))
           .hasMessageContaining("another database named billing");
 
       databases.delete("id1", true);
-      databases.found("billing", "id2", false, null);
+      databases.found("billing", "id2", SQLITE);
 
       fill(node, "billing", 2);
       assertValue(node, "billing", 2);
@@ -96,7 +101,7 @@ final class HostedDatabasesIT {
     NodeConfig config = TestNodes.single(data);
     Path copy;
     try (LockstepNode node = start(config)) {
-      copy = node.databases().found("billing", "id1", false, null).config().dataDirectory();
+      copy = node.databases().found("billing", "id1", SQLITE).config().dataDirectory();
     }
     assertThat(DatabaseDirectories.isAdmitted(copy)).isFalse();
 
@@ -110,9 +115,8 @@ final class HostedDatabasesIT {
     NodeConfig config = TestNodes.single(data);
     Path damaged;
     try (LockstepNode node = start(config)) {
-      damaged =
-          node.databases().found("broken", "id1", false, null).latest().replica().currentFile();
-      node.databases().found("billing", "id2", false, null);
+      damaged = node.databases().found("broken", "id1", SQLITE).latest().replica().currentFile();
+      node.databases().found("billing", "id2", SQLITE);
       fill(node, "billing", 3);
     }
     Files.writeString(damaged, "no database".repeat(1_000));
@@ -138,7 +142,7 @@ final class HostedDatabasesIT {
     try (LockstepNode node = start(config);
         LockstepNode other = start(configs.get(1))) {
       await().atMost(PATIENCE).until(() -> other.health(1_000).ready());
-      node.databases().found("billing", "id1", false, null);
+      node.databases().found("billing", "id1", SQLITE);
       fill(node, "billing", 1);
     }
     new RebuildMark(config.dataDirectory().resolve("shop/rebuild")).write("it is damaged");
@@ -153,7 +157,7 @@ final class HostedDatabasesIT {
   @Test
   void nodeIsReadyWhileAnyDatabaseServes() throws Exception {
     try (LockstepNode node = start(TestNodes.single(data))) {
-      HostedDatabase billing = node.databases().found("billing", "id1", false, null);
+      HostedDatabase billing = node.databases().found("billing", "id1", SQLITE);
       fill(node, "billing", 1);
 
       node.databases().first().latest().replica().suspend("a test");
@@ -168,7 +172,7 @@ final class HostedDatabasesIT {
   @Test
   void firstDatabaseWithoutAnyEntryOpensNoOther() throws Exception {
     try (LockstepNode node = start(TestNodes.configs(data, 2).get(0))) {
-      HostedDatabase billing = node.databases().found("billing", "id1", false, null);
+      HostedDatabase billing = node.databases().found("billing", "id1", SQLITE);
 
       assertThat(billing.latest().served().loginRequired()).isTrue();
     }
@@ -178,7 +182,7 @@ final class HostedDatabasesIT {
   void replayedFirstDatabaseAdmitsClientsThoughItsLogEndsWithAnElection() throws Exception {
     NodeConfig config = TestNodes.configs(data, 1).get(0);
     try (LockstepNode node = start(config)) {
-      node.databases().found("billing", "id1", false, null);
+      node.databases().found("billing", "id1", SQLITE);
       fill(node, "billing", 4);
       // Another port would be written to the log at each start.
       assertThat(node.clientPort()).isEqualTo(config.self().clientPort());

@@ -58,14 +58,11 @@ final class SlowStatementsIT {
     NodeConfig config = single.withLimits(NodeLimits.DEFAULT.withWork(work));
     try (LockstepNode node = LockstepNode.start(config);
         ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
-      // The plan of a text is forgotten when the log's format is raised, a moment after the start.
-      String newest = String.valueOf(config.formatMax());
       await()
           .atMost(PATIENCE)
-          .until(() -> newest.equals(node.status().values().get("format.agreed")));
-      await()
-          .atMost(PATIENCE)
-          .until(() -> node.status().values().get("setting.sqlModePending").isEmpty());
+          .until(() ->
+              String.valueOf(config.formatMax())
+                  .equals(node.status().values().get("format.agreed")));
       client.openSession();
       client.execute(
           "CREATE TABLE t AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"

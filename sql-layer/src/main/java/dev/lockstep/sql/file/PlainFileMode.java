@@ -1,16 +1,15 @@
 package dev.lockstep.sql.file;
 
 import dev.lockstep.sql.catalog.CatalogRow;
-import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.source.ExportedCatalog;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
-import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.Collation;
@@ -33,16 +32,7 @@ public final class PlainFileMode {
   /** Creates a plain file without tables, which {@link #restore} gives the chosen mode. */
   public static void createEmpty(Path file, boolean standardMode, Collation collation)
       throws SQLException {
-    try (SqliteWriter writer = SqliteWriter.open(file)) {
-      if (standardMode) {
-        mark(writer.connection());
-        DatabaseSettings.createTable(writer);
-        DatabaseSettings.storeDefaultsIfNew(writer);
-      }
-      if (collation.isIcu()) {
-        writer.execute(new CollationView(CollationView.DEFAULT, collation).sql());
-      }
-    }
+    new EmptyDatabase(standardMode, collation).writeTo(file, FirstFormat.UPGRADE_GUARDS);
   }
 
   /**

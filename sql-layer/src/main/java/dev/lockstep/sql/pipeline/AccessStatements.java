@@ -146,7 +146,7 @@ public final class AccessStatements {
     } else if (tree instanceof AccessCommand.TableRights rights) {
       return tableRights(rights, scope, catalog);
     }
-    return setting((AccessCommand.Setting) tree);
+    return setting((AccessCommand.Setting) tree, catalog);
   }
 
   private static AnalyzedStatement warning(AnalyzedStatement change, List<String> warnings) {
@@ -188,13 +188,25 @@ public final class AccessStatements {
         new AccessChange(title + command.name(), null, null, false, command, false));
   }
 
-  private static AnalyzedStatement setting(AccessCommand.Setting setting)
-      throws StatementException {
+  private static AnalyzedStatement setting(AccessCommand.Setting setting, Catalog catalog)
+      throws StatementException, SQLException {
+    String database = setting.database();
+    if (database != null && !catalog.databaseName().orElse(database).equals(database)) {
+      throw Refusal.unsupported(
+          "ALTER DATABASE changes only the settings of the current database; connect to "
+              + database);
+    }
     String name = SqlNames.lower(setting.name());
-    String value = SqlNames.lower(setting.value());
+    String written = SqlNames.lower(setting.value());
+    String value =
+        written.equals(AccessCommand.Setting.DEFAULT) ? DatabaseSettings.defaultOf(name) : written;
+    String change = DatabaseSettings.change(name, value);
+    if (DatabaseSettings.isOfGuard(change) && !catalog.convertsValues()) {
+      throw Refusal.of(
+          SqlState.NOT_IN_PREREQUISITE_STATE, "a database in SQLite's mode has no setting " + name);
+    }
     return statement(
-        DatabaseSettings.change(name, value),
-        new AccessChange("ALTER DATABASE SET " + name + " = " + value, null, null, false));
+        change, new AccessChange("ALTER DATABASE SET " + name + " = " + value, null, null, false));
   }
 
   private static AnalyzedStatement drop(String name, boolean ifExists) throws StatementException {

@@ -234,5 +234,13 @@ public final class FirstFormat {
   /** A CHECK can compute in the time zone of the session that created it. */
   public static final int ZONED_CHECKS = 6;
 
+  // ---- format 7
+
+  /**
+   * The settings {@code default_transaction_isolation} and {@code timestamps}, and the values that
+   * replicas give them.
+   */
+  public static final int UPGRADE_GUARDS = 7;
+
   private FirstFormat() {}
 }

@@ -82,6 +82,12 @@ public sealed interface AccessCommand extends StatementTree
   /** A command that names schemas, and would give or take rights in the only one. */
   record InSchemas(AccessCommand command, List<String> schemas) implements AccessCommand {}
 
-  /** ALTER DATABASE SET. */
-  record Setting(String name, String value) implements AccessCommand {}
+  /**
+   * ALTER DATABASE SET, or RESET with the value {@link #DEFAULT}.
+   *
+   * @param database null if the statement names none
+   */
+  record Setting(String database, String name, String value) implements AccessCommand {
+    public static final String DEFAULT = "default";
+  }
 }

@@ -83,6 +83,12 @@ final class AccessParser {
   }
 
   private AccessCommand setting() throws StatementException {
+    boolean isNamed = tokens.peek(1).equals("SET") || tokens.peek(1).equals("RESET");
+    String database = isNamed ? new DatabaseParser(tokens).name() : null;
+    if (tokens.at("RESET") && tokens.type(1) != null && tokens.type(2) == null) {
+      tokens.skip(1);
+      return new AccessCommand.Setting(database, tokens.next(), AccessCommand.Setting.DEFAULT);
+    }
     if (tokens.accept("SET")
         && Set.of("=", "TO").contains(tokens.peek(1))
         && tokens.type(2) != null) {
@@ -90,7 +96,7 @@ final class AccessParser {
       tokens.skip(1);
       String value = tokens.next();
       if (tokens.atEnd()) {
-        return new AccessCommand.Setting(name, value);
+        return new AccessCommand.Setting(database, name, value);
       }
     }
     throw Refusal.of(Refusal.SYNTAX, "write ALTER DATABASE SET name = value");

@@ -48,9 +48,15 @@ final class DatabaseParser {
   static boolean isNext(TokenCursor tokens) {
     return tokens.at("CREATE", "DATABASE")
         || tokens.at("DROP", "DATABASE")
-        || (tokens.at("ALTER", "DATABASE")
-            && !tokens.peek(2).equals("SET")
-            && tokens.type(3) != null);
+        || (tokens.at("ALTER", "DATABASE") && !isSetting(tokens) && tokens.type(3) != null);
+  }
+
+  /** Whether an ALTER DATABASE sets or resets a setting, with or without the database's name. */
+  private static boolean isSetting(TokenCursor tokens) {
+    Set<String> verbs = Set.of("SET", "RESET");
+    return verbs.contains(tokens.peek(3))
+        ? !Set.of("NODES", "SEARCH_PATH", "DEFAULT_COLLATION").contains(tokens.peek(4))
+        : verbs.contains(tokens.peek(2));
   }
 
   DatabaseCommand command() throws StatementException {
@@ -170,7 +176,7 @@ final class DatabaseParser {
     return tokens.listInParentheses(tokens::anyName);
   }
 
-  private String name() throws StatementException {
+  String name() throws StatementException {
     boolean quoted = tokens.type() == SqlToken.Type.QUOTED;
     tokens.require(quoted || tokens.type() == SqlToken.Type.WORD);
     return quoted ? tokens.next() : SqlNames.lower(tokens.next());

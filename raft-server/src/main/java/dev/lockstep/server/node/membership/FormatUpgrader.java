@@ -4,7 +4,6 @@ import dev.lockstep.protocol.History;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.FirstDatabase;
-import dev.lockstep.server.request.InitialFormat;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +21,8 @@ import org.slf4j.LoggerFactory;
  * version. No progress is carried from one check to the next, so a new leader can take over at any
  * time. Thread-safe.
  */
-public final class FormatUpgrader implements InitialFormat {
+public final class FormatUpgrader {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
-
-  /**
-   * The maximum number of attempts to upgrade a new cluster's log format. The first client request
-   * waits for these attempts.
-   */
-  private static final int INITIAL_POLLS_MAX = 5;
-
-  private static final long RETRY_MILLIS = 100;
-  private static final long INITIAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Orders the members' views of one history by how much they know of its beginning. */
   private static final Comparator<History> BY_KNOWLEDGE =
@@ -48,7 +37,6 @@ public final class FormatUpgrader implements InitialFormat {
   private final FirstDatabase first;
   private final boolean isFirst;
   private volatile List<String> waitsFor = List.of();
-  private volatile boolean initialRaiseTried;
 
   public FormatUpgrader(
       NodeConfig config,
@@ -71,38 +59,9 @@ public final class FormatUpgrader implements InitialFormat {
     return String.join(", ", waitsFor);
   }
 
-  @Override
-  public boolean isPending() {
-    // A clock of 0 identifies a new database, to which no client command has been applied yet.
-    return !initialRaiseTried && replica.lastClockMillis() == 0 && replica.format() < newest();
-  }
-
   /** An additional database stays behind the first, or it could not move to every node. */
   private int newest() {
     return isFirst ? config.formatMax() : first.format();
-  }
-
-  @Override
-  public synchronized void raise() {
-    long deadline = System.nanoTime() + INITIAL_TIMEOUT_NANOS;
-    int polls = 0;
-    try {
-      while (isPending() && polls < INITIAL_POLLS_MAX && System.nanoTime() - deadline < 0) {
-        // The first leader may not have committed the member list yet.
-        if (!replica.members().members().isEmpty()) {
-          polls++;
-          check();
-        }
-        if (isPending()) {
-          wait(RETRY_MILLIS);
-        }
-      }
-    } catch (MemberChangeException e) {
-      LOG.debug("the format is left to the periodic check", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    initialRaiseTried = true;
   }
 
   /** Raises the format if it can, and records the history once the format allows it. */

@@ -40,6 +40,7 @@ public final class MemberChanges implements Membership {
   private final Successors successors;
   private final FirstDatabase first;
   private final Claims claims;
+  private final FormatUpgrader formats;
 
   public MemberChanges(
       NodeConfig config,
@@ -49,7 +50,8 @@ public final class MemberChanges implements Membership {
       PeerStatuses statuses,
       Successors successors,
       FirstDatabase first,
-      Claims claims) {
+      Claims claims,
+      FormatUpgrader formats) {
     this.config = config;
     this.members = members;
     this.log = log;
@@ -58,6 +60,12 @@ public final class MemberChanges implements Membership {
     this.successors = successors;
     this.first = first;
     this.claims = claims;
+    this.formats = formats;
+  }
+
+  @Override
+  public String formatWaitsFor() {
+    return log.status().leads() ? formats.waitsFor() : "";
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.FoundDatabase;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RecordHistory;
 import dev.lockstep.server.command.RestartFeeds;
@@ -16,6 +17,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -84,6 +86,15 @@ public final class MembershipProposer {
   boolean mustRestartFeeds(String clusterId) {
     String formerId = replica.members().clusterId();
     return replica.hasFeeds() && !formerId.isEmpty() && !formerId.equals(clusterId);
+  }
+
+  /**
+   * Founds the database. Has no effect if the log has an earlier command.
+   *
+   * @throws MemberChangeException if this node is not the leader, or the change fails
+   */
+  synchronized void found(int format, EmptyDatabase content) throws MemberChangeException {
+    write(termToWrite(), new FoundDatabase(database, format, RandomKey.draw(), content));
   }
 
   /**

@@ -251,6 +251,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   private void lead() throws IOException, MemberChangeException {
+    if (!replica.isFounded()) {
+      ledger.found(config.formatMax(), config.emptyDatabase());
+    }
     if (corrected(replica.members()) != null) {
       ledger.write(members.identity().clusterId(), this::corrected);
       return;

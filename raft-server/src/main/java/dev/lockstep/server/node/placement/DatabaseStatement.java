@@ -12,10 +12,8 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.write.Outcomes;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import dev.lockstep.sql.syntax.DatabaseCommand;
@@ -80,13 +78,6 @@ final class DatabaseStatement {
         first.replica().appliedIndex(), wrote, List.of(StatementResult.ofCounts(0)), warning);
   }
 
-  /** An older founder would not know the collation. */
-  private String formatMark() {
-    return command instanceof DatabaseCommand.Create create && create.collation().isIcu()
-        ? " " + FormatGate.mark(FirstFormat.COLLATIONS, "ICU_LOCALE")
-        : "";
-  }
-
   private boolean changeCatalog() throws RefusedException {
     catalog.lock();
     try {
@@ -102,8 +93,7 @@ final class DatabaseStatement {
       List<DatabaseEntry> changes = changes(choice);
       request.check();
       if (!changes.isEmpty()) {
-        catalog.write(
-            execute.session(), execute.sequence(), choice.catalog().change(changes) + formatMark());
+        catalog.write(execute.session(), execute.sequence(), choice.catalog().change(changes));
       }
       return !changes.isEmpty();
     } catch (StatementException e) {

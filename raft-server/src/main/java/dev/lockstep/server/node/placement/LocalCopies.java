@@ -15,7 +15,6 @@ import dev.lockstep.server.node.membership.PeerStatuses;
 import dev.lockstep.server.node.runtime.Database;
 import dev.lockstep.server.node.runtime.Databases;
 import dev.lockstep.server.node.runtime.HostedDatabase;
-import dev.lockstep.server.node.runtime.NewCluster;
 import dev.lockstep.server.placement.Action;
 import dev.lockstep.server.placement.CopyReport;
 import dev.lockstep.server.placement.CopyReport.Flag;
@@ -24,7 +23,7 @@ import dev.lockstep.server.placement.NodePlan;
 import dev.lockstep.server.placement.NodeReport;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.sql.file.PlainFileMode;
+import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
 import dev.lockstep.sql.runtime.stored.DatabaseEntry;
 import java.io.IOException;
@@ -298,19 +297,17 @@ final class LocalCopies {
     }
   }
 
-  private static NewCluster.Content emptyFile(DatabaseEntry.Origin origin) {
-    return file -> PlainFileMode.createEmpty(file, origin.standardMode(), origin.collation());
-  }
-
   private void found(Action.Found found) throws IOException {
     founded.add(found.id());
     String token = found.origin().upload();
     try {
-      databases.found(
-          found.name(),
-          found.id(),
-          found.origin().standardMode(),
-          token.isEmpty() ? emptyFile(found.origin()) : file -> takeUpload(token, file));
+      if (token.isEmpty()) {
+        DatabaseEntry.Origin origin = found.origin();
+        databases.found(
+            found.name(), found.id(), new EmptyDatabase(origin.standardMode(), origin.collation()));
+      } else {
+        databases.found(found.name(), found.id(), file -> takeUpload(token, file));
+      }
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       String why = String.valueOf(e.getMessage());
       problems.put(found.id(), why.substring(0, Math.min(why.length(), PROBLEM_CHARACTERS_MAX)));

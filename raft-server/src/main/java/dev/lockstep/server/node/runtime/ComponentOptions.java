@@ -63,9 +63,7 @@ public final class ComponentOptions {
             limits.work().slowStatementMillis(),
             limits.work().slowStatementParameters()),
         config.security().loginOptions(),
-        config.readLease(),
-        config.standardMode(),
-        config.collation());
+        config.readLease());
   }
 
   static ListenerOptions listener(NodeConfig config) {

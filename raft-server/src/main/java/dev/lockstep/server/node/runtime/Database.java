@@ -292,12 +292,12 @@ public final class Database {
       description.add(archive::describe);
     }
     MemberChanges changes =
-        new MemberChanges(config, members, log, proposer, statuses, successors, node.first, claims);
+        new MemberChanges(
+            config, members, log, proposer, statuses, successors, node.first, claims, formats);
     served =
         new ServedDatabase(
             options,
             changes,
-            formats,
             log,
             replica,
             transactions,

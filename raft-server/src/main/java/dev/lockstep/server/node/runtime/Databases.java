@@ -19,8 +19,7 @@ import dev.lockstep.server.state.SetAside;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.StateQuarantine;
 import dev.lockstep.server.thread.DaemonThreads;
-import dev.lockstep.sql.file.PlainFileMode;
-import dev.lockstep.sql.runtime.value.Collation;
+import dev.lockstep.sql.file.EmptyDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,15 +261,17 @@ public final class Databases {
   /**
    * Founds a group of which this node is the only voter, unless the node has a copy with this id.
    *
-   * @param content the initial file, which keeps its SQL mode; null for an empty database
+   * @param content the initial file, which keeps its kind
    */
-  public HostedDatabase found(
-      String name, String id, boolean standardMode, NewCluster.Content content) throws IOException {
-    NewCluster.Content initial =
-        content != null
-            ? content
-            : file -> PlainFileMode.createEmpty(file, standardMode, Collation.C);
-    return add(name, id, directory -> NewCopy.found(config, directory, name, id, initial));
+  public HostedDatabase found(String name, String id, NewCluster.Content content)
+      throws IOException {
+    NodeConfig founder = config.withFormatMax(node.first.format());
+    return add(name, id, directory -> NewCopy.found(founder, directory, name, id, content));
+  }
+
+  /** Like {@link #found(String, String, NewCluster.Content)}, for a database without tables. */
+  public HostedDatabase found(String name, String id, EmptyDatabase content) throws IOException {
+    return found(name, id, file -> content.writeTo(file, node.first.format()));
   }
 
   /** Starts an empty copy that asks the others to add it, unless the node has one with this id. */

@@ -13,7 +13,6 @@ import dev.lockstep.server.state.StoredHistory;
 import dev.lockstep.server.state.StoredUpload;
 import dev.lockstep.sql.file.ForeignFile;
 import dev.lockstep.sql.file.PlainFileMode;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
@@ -33,7 +32,8 @@ import java.util.Optional;
 
 /**
  * Converts a database file into the initial state of a new cluster. The members, client sessions,
- * named locks and additional databases of any previous cluster are dropped.
+ * named locks and additional databases of any previous cluster are dropped. The state gets the
+ * newest format that the options allow.
  */
 public final class InitialState {
   /**
@@ -91,24 +91,24 @@ public final class InitialState {
                   + table
                   + " refers to one behind a virtual table; that makes the virtual table fail");
         }
-        if (!connection.feeds().feeds().isEmpty()) {
-          // A migration may arrive before the leader raises the format. Feeds must follow it.
-          connection.raiseFormat(
-              Math.min(FirstFormat.FEED_MIGRATIONS, options.formatMax()), RandomKey.draw());
-        }
-        if (options.formatMax() >= FirstFormat.INVERTED_INDEXES
-            && !connection.invertedIndexes().declared().isEmpty()) {
-          // A plain file has no postings. Members of an older format would not keep them.
-          connection.raiseFormat(FirstFormat.INVERTED_INDEXES, RandomKey.draw());
-          connection.writer().offerFunctions(FirstFormat.INVERTED_INDEXES);
-          connection.invertedIndexes().reconcile();
-        }
         // A snapshot must refer to a log entry, and log indexes start at 1.
         connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));
       }
     }
+    raiseFormat(file, options);
     markAdditional(file, additional);
     return StateCopy.complete(directory, options, new FileOperations());
+  }
+
+  /** No other member has the state yet, so none is asked. */
+  private static void raiseFormat(Path file, StateOptions options) throws SQLException {
+    try (StateConnection connection = StateConnection.open(file, options)) {
+      connection.begin();
+      connection.raiseFormat(options.formatMax(), RandomKey.draw());
+      connection.commit();
+      // A plain file has no postings.
+      connection.invertedIndexes().reconcile();
+    }
   }
 
   /** The mark is part of the state, because the result of a change of users depends on it. */

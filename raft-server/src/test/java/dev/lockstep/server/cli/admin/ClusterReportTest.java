@@ -47,16 +47,6 @@ final class ClusterReportTest {
   }
 
   @Test
-  void pendingSwitchOfTheSqlModeIsAProblem() {
-    MemberStatus leader = member("n1", "role", "LEADER", "setting.sqlModePending", "standard");
-
-    assertThat(problems(report(leader, FOLLOWER)))
-        .singleElement()
-        .asString()
-        .contains("switches to the standard SQL mode");
-  }
-
-  @Test
   void healthyClusterHasNoProblems() {
     ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
 

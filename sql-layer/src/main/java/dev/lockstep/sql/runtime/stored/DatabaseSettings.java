@@ -24,9 +24,15 @@ import java.util.regex.Pattern;
  * transactional, and part of every copy of the database. The first such statement creates the
  * table.
  *
+ * <p>Two settings guard the data and the programs of an upgraded database: {@link
+ * #DEFAULT_ISOLATION} and {@link #TIMESTAMPS}. A new database stores both, so their absence means
+ * "upgraded", however an old file comes back.
+ *
  * @param values by name, in lower case; a setting that was never set is missing
+ * @param hasUtcTimestamps whether timestamp columns may hold values that were stored in UTC, and
+ *     that a client in another zone would take for local times
  */
-public record DatabaseSettings(Map<String, String> values) {
+public record DatabaseSettings(Map<String, String> values, boolean hasUtcTimestamps) {
 
   /**
    * How long a node may be silent before its additional databases get another copy: {@code off}, or
@@ -66,7 +72,21 @@ public record DatabaseSettings(Map<String, String> values) {
           CASCADING_DROP,
           List.of("on", "off"),
           SQL_MODE,
-          List.of(STANDARD));
+          List.of(STANDARD),
+          DEFAULT_ISOLATION,
+          List.of(READ_COMMITTED, SERIALIZABLE),
+          TIMESTAMPS,
+          List.of(LOCAL, UTC));
+
+  /** Finds a column of timestamps, or of their arrays or ranges. Virtual tables have no types. */
+  private static final String ANY_TIMESTAMP_COLUMN =
+      """
+      SELECT 1 FROM main.sqlite_schema AS t, temp.pragma_table_xinfo(t.name, 'main') AS c
+      WHERE t.type = 'table' AND t.rootpage > 0 AND t.name NOT GLOB 'sqlite_*'
+        AND (c.type LIKE '%TIMESTAMP%' OR c.type LIKE '%DATETIME%'
+          OR c.type LIKE '%TSRANGE%' OR c.type LIKE '%TSTZRANGE%')
+      LIMIT 1
+      """;
 
   public DatabaseSettings {
     values = Map.copyOf(values);
@@ -96,13 +116,6 @@ public record DatabaseSettings(Map<String, String> values) {
     return values.getOrDefault(DEFAULT_ISOLATION, SERIALIZABLE);
   }
 
-  /**
-   * Whether columns of type TIMESTAMP may hold instants in UTC, where clients expect local times.
-   */
-  public boolean hasUtcTimestamps() {
-    return standardMode() && !LOCAL.equals(values.get(TIMESTAMPS));
-  }
-
   /** Returns the effective values of the settings that a client acts on. */
   public Map<String, String> forClients() {
     return Map.of(
@@ -118,24 +131,36 @@ public record DatabaseSettings(Map<String, String> values) {
 
   /** Reads the settings from the database through the given connection. */
   public static DatabaseSettings read(Connection connection) throws SQLException {
-    Map<String, String> values = new HashMap<>();
-    if (SqlMode.isStandard(connection)) {
+    Map<String, String> values = stored(connection);
+    boolean isStandard = SqlMode.isStandard(connection);
+    if (isStandard) {
       values.put(SQL_MODE, STANDARD);
     }
-    try (Statement statement = connection.createStatement()) {
-      try (ResultSet table =
-          statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = '" + TABLE + "'")) {
-        if (!table.next()) {
-          return new DatabaseSettings(values);
-        }
-      }
-      try (ResultSet row = statement.executeQuery("SELECT name, value FROM " + TABLE)) {
+    return new DatabaseSettings(
+        values,
+        isStandard
+            && !LOCAL.equals(values.get(TIMESTAMPS))
+            && findsRow(connection, ANY_TIMESTAMP_COLUMN));
+  }
+
+  private static Map<String, String> stored(Connection connection) throws SQLException {
+    Map<String, String> values = new HashMap<>();
+    if (findsRow(connection, "SELECT 1 FROM sqlite_schema WHERE name = '" + TABLE + "'")) {
+      try (Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery("SELECT name, value FROM " + TABLE)) {
         while (row.next()) {
           values.put(row.getString(1), row.getString(2));
         }
       }
     }
-    return new DatabaseSettings(values);
+    return values;
+  }
+
+  private static boolean findsRow(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      return row.next();
+    }
   }
 
   /** Whether the SQL was generated from ALTER DATABASE. */
@@ -148,7 +173,16 @@ public record DatabaseSettings(Map<String, String> values) {
    * is translated.
    */
   public static boolean isSwitch(String sql) {
-    return sql.startsWith(STORE + "('" + SQL_MODE + "'");
+    return changes(sql, SQL_MODE);
+  }
+
+  private static boolean changes(String sql, String name) {
+    return sql.startsWith(STORE + "('" + name + "'");
+  }
+
+  /** Whether a {@linkplain #isChange change} has a meaning only in the standard mode. */
+  public static boolean isOfGuard(String change) {
+    return changes(change, DEFAULT_ISOLATION) || changes(change, TIMESTAMPS);
   }
 
   /**
@@ -162,42 +196,72 @@ public record DatabaseSettings(Map<String, String> values) {
             + "(name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID");
   }
 
-  /** Returns the first log format that knows the setting of a {@linkplain #isChange change}. */
+  /** Returns the format that a {@linkplain #isChange change} needs. */
   public static int formatOf(String change) {
-    if (change.startsWith(STORE + "('" + CONFIRM_ALL_WRITES + "'")) {
-      return FirstFormat.CONFIRM_ALL_WRITES;
-    }
-    if (isOfCluster(change)) {
-      return FirstFormat.REPLACE_COPIES_AFTER;
-    }
-    return change.startsWith(STORE + "('" + CASCADING_DROP + "'")
-        ? FirstFormat.DROP_GUARD
-        : FirstFormat.DATABASE_SETTINGS;
+    return isOfGuard(change) ? FirstFormat.UPGRADE_GUARDS : FirstFormat.DATABASE_SETTINGS;
   }
 
   /** Whether a {@linkplain #isChange change} has a meaning only in a cluster's first database. */
   public static boolean isOfCluster(String change) {
-    return change.startsWith(STORE + "('" + REPLACE_COPIES_AFTER + "'");
+    return changes(change, REPLACE_COPIES_AFTER);
   }
 
   /** Stores what a new cluster has, unlike an upgraded one, unless somebody has chosen already. */
   public static void storeDefaultsOfNewCluster(InternalTables.Writer writer) throws SQLException {
     createTable(writer);
-    writer.execute(
-        "INSERT OR IGNORE INTO %s VALUES ('%s', '%s')"
-            .formatted(TABLE, REPLACE_COPIES_AFTER, REPLACE_COPIES_OF_NEW_CLUSTER.toSeconds()));
+    storeIfAbsent(
+        writer, REPLACE_COPIES_AFTER, String.valueOf(REPLACE_COPIES_OF_NEW_CLUSTER.toSeconds()));
   }
 
   /**
-   * Forbids cascading drops if the database enters the standard mode without tables, and nobody has
+   * Stores what a database gets that enters the standard mode without tables, unless somebody has
    * chosen otherwise. Call before a {@linkplain #isSwitch switch} runs.
    */
-  public static void storeDefaultsIfNew(InternalTables.Writer writer) throws SQLException {
+  public static void storeDefaultsIfNew(InternalTables.Writer writer, int format)
+      throws SQLException {
+    createTable(writer);
+    storeIfNew(writer, CASCADING_DROP, "off");
+    if (format >= FirstFormat.UPGRADE_GUARDS) {
+      storeIfNew(writer, DEFAULT_ISOLATION, READ_COMMITTED);
+      confirmUnusedTimestamps(writer);
+    }
+  }
+
+  private static void storeIfNew(InternalTables.Writer writer, String name, String value)
+      throws SQLException {
     writer.execute(
-        ("INSERT OR IGNORE INTO %1$s SELECT '%2$s', 'off' WHERE NOT EXISTS (SELECT 1 FROM %1$s"
-                + " WHERE name = '%3$s') AND NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE type ="
+        ("INSERT OR IGNORE INTO %1$s SELECT '%2$s', '%3$s' WHERE NOT EXISTS (SELECT 1 FROM %1$s"
+                + " WHERE name = '%4$s') AND NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE type ="
                 + " 'table' AND name NOT GLOB 'sqlite_*')")
-            .formatted(TABLE, CASCADING_DROP, SQL_MODE));
+            .formatted(TABLE, name, value, SQL_MODE));
+  }
+
+  /**
+   * Stores {@code timestamps = local} in an upgraded database that has no timestamp columns. Call
+   * before definitions run, so that the columns which they add do not count as old ones.
+   */
+  public static void confirmUnusedTimestamps(InternalTables.Writer writer) throws SQLException {
+    Connection connection = writer.connection();
+    if (!stored(connection).containsKey(TIMESTAMPS)
+        && !findsRow(connection, ANY_TIMESTAMP_COLUMN)) {
+      createTable(writer);
+      storeIfAbsent(writer, TIMESTAMPS, LOCAL);
+    }
+  }
+
+  private static void storeIfAbsent(InternalTables.Writer writer, String name, String value)
+      throws SQLException {
+    writer.execute("INSERT OR IGNORE INTO %s VALUES ('%s', '%s')".formatted(TABLE, name, value));
+  }
+
+  /** Returns the value that {@code ALTER DATABASE RESET name} stores. */
+  public static String defaultOf(String name) throws StatementException {
+    if (!name.equals(DEFAULT_ISOLATION)) {
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "only " + DEFAULT_ISOLATION + " can be reset; write ALTER DATABASE SET name = value");
+    }
+    return READ_COMMITTED;
   }
 
   /** Returns the SQL that stores a setting, whose name and value are in lower case. */
