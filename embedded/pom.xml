@@ -23,12 +23,6 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-server</artifactId>
     </dependency>
-    <!-- Converts a directory of 0.1.0. Named here, because Maven may take the server from lockstep-test, which excludes it. -->
-    <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

@@ -111,10 +111,11 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
-    <!-- Loaded only to convert a log of format 1. An application without such a log may exclude it. -->
+    <!-- Only the conversion of a log of 0.1.0 needs it. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jctools</groupId>

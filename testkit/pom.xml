@@ -18,13 +18,6 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-server</artifactId>
-      <!-- It only converts the logs of 0.1.0, and a test's cluster starts empty. -->
-      <exclusions>
-        <exclusion>
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>

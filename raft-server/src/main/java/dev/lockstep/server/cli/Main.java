@@ -5,7 +5,6 @@ import static dev.lockstep.server.command.Command.FORMAT_VERSION;
 import dev.lockstep.server.cli.admin.BackupCommand;
 import dev.lockstep.server.cli.admin.CanStopCommand;
 import dev.lockstep.server.cli.admin.DiagnosticsCommand;
-import dev.lockstep.server.cli.admin.DowngradeCommand;
 import dev.lockstep.server.cli.admin.MemberCommand;
 import dev.lockstep.server.cli.admin.RebuildCommand;
 import dev.lockstep.server.cli.admin.RecoverCommand;
@@ -59,7 +58,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ResetClockCommand.class,
       MemberCommand.class,
       RecoverCommand.class,
-      DowngradeCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       AutoComplete.GenerateCompletion.class

@@ -10,7 +10,6 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -18,9 +17,9 @@ import org.rocksdb.StringAppendOperator;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * Reads and writes a Raft log in format 1, the layout of SOFAJRaft's {@code RocksDBLogStorage}.
- * Keys are log indexes, and values are encoded entries. A second column family holds a copy of each
- * Raft configuration entry, and the log's first index.
+ * Reads a Raft log in format 1, the layout of SOFAJRaft's {@code RocksDBLogStorage}. Keys are log
+ * indexes, and values are encoded entries. A second column family holds a copy of each Raft
+ * configuration entry, and the log's first index.
  */
 public final class RocksDbLog implements AutoCloseable {
   private static final byte[] CONFIGURATIONS = "Configuration".getBytes(StandardCharsets.UTF_8);
@@ -37,19 +36,10 @@ public final class RocksDbLog implements AutoCloseable {
   /** Opens an existing log read-only, and verifies all its checksums. */
   public static RocksDbLog read(Path directory) throws IOException {
     WriteAheadLog.check(directory);
-    return open(directory, false);
-  }
-
-  /** Creates an empty log. */
-  public static RocksDbLog create(Path directory) throws IOException {
-    return open(directory, true);
-  }
-
-  private static RocksDbLog open(Path directory, boolean create) throws IOException {
     RocksDB.loadLibrary();
     RocksDbLog log = new RocksDbLog();
     try {
-      log.connect(directory.toString(), create);
+      log.connect(directory.toString());
       return log;
     } catch (RocksDBException | RuntimeException e) {
       log.close();
@@ -57,23 +47,18 @@ public final class RocksDbLog implements AutoCloseable {
     }
   }
 
-  private void connect(String path, boolean create) throws RocksDBException {
+  private void connect(String path) throws RocksDBException {
     family.setMergeOperator(append);
     List<ColumnFamilyDescriptor> descriptors =
         List.of(
             new ColumnFamilyDescriptor(CONFIGURATIONS, family),
             new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
-    if (create) {
-      options.setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
-      database = RocksDB.open(options, path, descriptors, families);
-    } else {
-      // Make RocksDB stop reading its write-ahead log at the first corrupt record. That is safe:
-      // WriteAheadLog.check() has verified that only the last record can be corrupt, from an
-      // incomplete write.
-      options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
-      database = RocksDB.openReadOnly(options, path, descriptors, families);
-      database.verifyChecksum();
-    }
+    // Make RocksDB stop reading its write-ahead log at the first corrupt record. That is safe:
+    // WriteAheadLog.check() has verified that only the last record can be corrupt, from an
+    // incomplete write.
+    options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
+    database = RocksDB.openReadOnly(options, path, descriptors, families);
+    database.verifyChecksum();
   }
 
   /**
@@ -109,32 +94,6 @@ public final class RocksDbLog implements AutoCloseable {
   public byte[] get(long index) throws IOException {
     try {
       return database.get(keyOf(index));
-    } catch (RocksDBException e) {
-      throw failure(e);
-    }
-  }
-
-  /** Adds an entry, which {@link #finish} makes durable. */
-  public void put(long index, byte[] entry, boolean configuration) throws IOException {
-    try {
-      database.put(keyOf(index), entry);
-      if (configuration) {
-        database.put(families.get(0), keyOf(index), entry);
-      }
-    } catch (RocksDBException e) {
-      throw failure(e);
-    }
-  }
-
-  /**
-   * Completes a newly written log: records the index of its first entry, and makes all entries
-   * durable.
-   */
-  public void finish(long firstIndex) throws IOException {
-    try (FlushOptions flush = new FlushOptions()) {
-      database.put(families.get(0), FIRST_INDEX, keyOf(firstIndex));
-      database.syncWal();
-      database.flush(flush.setWaitForFlush(true), families);
     } catch (RocksDBException e) {
       throw failure(e);
     }

@@ -28,12 +28,11 @@ final class ConverterProcess {
 
   private ConverterProcess() {}
 
-  static void convert(LogConverter.Direction direction, Path source, Path target)
-      throws IOException {
+  static void convert(Path source, Path target) throws IOException {
     if (ConverterProcess.class.getClassLoader().getResource("org/rocksdb/RocksDB.class") != null) {
-      LogConverter.run(direction, source, target);
+      LogConverter.run(source, target);
     } else {
-      run(installedRocksDb(), direction, source, target);
+      run(installedRocksDb(), source, target);
     }
   }
 
@@ -50,14 +49,14 @@ final class ConverterProcess {
       return jars.iterator().next();
     } catch (IOException | URISyntaxException | RuntimeException e) {
       throw new IOException(
-          "this needs org.rocksdb:rocksdbjni, on the class path of an application or in the"
-              + " directory 'upgrade' of an installation",
+          "it is a log of Lockstep 0.1.0, whose conversion needs RocksDB. Add the dependency"
+              + " org.rocksdb:rocksdbjni to the application for one start, or put its jar into the"
+              + " directory 'upgrade' of the installation",
           e);
     }
   }
 
-  private static void run(Path rocksDb, LogConverter.Direction direction, Path source, Path target)
-      throws IOException {
+  private static void run(Path rocksDb, Path source, Path target) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -68,7 +67,6 @@ final class ConverterProcess {
             "-cp",
             System.getProperty("java.class.path") + File.pathSeparator + rocksDb,
             ConverterProcess.class.getName(),
-            direction.name(),
             source.toString(),
             target.toString());
     builder.environment().keySet().removeAll(JAVA_VARIABLES);
@@ -89,10 +87,7 @@ final class ConverterProcess {
   public static void main(String[] arguments) {
     DaemonThreads.create("lockstep-parent", ConverterProcess::endWithParent).start();
     try {
-      LogConverter.run(
-          LogConverter.Direction.valueOf(arguments[0]),
-          Path.of(arguments[1]),
-          Path.of(arguments[2]));
+      LogConverter.run(Path.of(arguments[0]), Path.of(arguments[1]));
     } catch (IOException e) {
       System.err.println(e.getMessage());
       System.exit(1);

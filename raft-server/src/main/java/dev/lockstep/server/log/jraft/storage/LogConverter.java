@@ -12,18 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Converts a Raft log between format 1 (RocksDB) and format 2 (segment files), and verifies the
- * result against the original. Lockstep needs RocksDB only for this conversion. {@link
- * ConverterProcess} decides in which process the conversion runs.
+ * Converts a Raft log from format 1 (RocksDB) to format 2 (segment files), and verifies the result
+ * against the original. Lockstep needs RocksDB only for this conversion. {@link ConverterProcess}
+ * decides in which process the conversion runs.
  */
 final class LogConverter {
   private static final int BATCH_BYTES = 1 << 20;
   private static final int BATCH_ENTRIES_MAX = 4_096;
-
-  enum Direction {
-    UPGRADE,
-    DOWNGRADE
-  }
 
   private LogConverter() {}
 
@@ -32,16 +27,9 @@ final class LogConverter {
    *
    * @param target the directory to create; its parent is used for temporary files
    */
-  static void run(Direction direction, Path source, Path target) throws IOException {
+  static void run(Path source, Path target) throws IOException {
     EngineSettings.apply();
     RocksDbLibrary.load(target.getParent());
-    switch (direction) {
-      case UPGRADE -> upgrade(source, target);
-      case DOWNGRADE -> downgrade(source, target);
-    }
-  }
-
-  private static void upgrade(Path source, Path target) throws IOException {
     try (RocksDbLog old = openOld(source)) {
       try (EntryLog log = EntryLog.open(FileDisk.in(target), 0)) {
         copy(old, log);
@@ -65,22 +53,6 @@ final class LogConverter {
         log.append(batch);
         batch.clear();
         bytes = 0;
-      }
-    }
-  }
-
-  private static void downgrade(Path source, Path target) throws IOException {
-    try (EntryLog log = EntryLog.open(FileDisk.in(source), 0)) {
-      try (RocksDbLog old = RocksDbLog.create(target)) {
-        for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
-          Entry entry = log.read(index);
-          byte[] encoded = StoredEntries.encode(StoredEntries.toEngine(entry));
-          old.put(index, encoded, entry.type() == Entry.Type.CONFIGURATION);
-        }
-        old.finish(log.firstIndex());
-      }
-      try (RocksDbLog old = RocksDbLog.read(target)) {
-        compare(old, log);
       }
     }
   }

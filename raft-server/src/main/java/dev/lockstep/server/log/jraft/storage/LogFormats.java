@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a member's Raft log between format 1 (RocksDB) and format 2 (segment files). The log
- * must be closed. If a crash during the conversion leaves both formats on disk, the format 1 log is
- * the valid one. Old and new Lockstep versions thus both start from the right log.
+ * Converts a member's Raft log from format 1 (RocksDB) to format 2 (segment files). The log must be
+ * closed. If a crash during the conversion leaves both formats on disk, the format 1 log is the
+ * valid one. Old and new Lockstep versions thus both start from the right log.
  */
 public final class LogFormats {
   private static final Logger LOG = LoggerFactory.getLogger(LogFormats.class);
@@ -71,7 +71,7 @@ public final class LogFormats {
       if (Files.exists(resetting)) {
         EntryLog.open(FileDisk.in(segments), 0).close();
       } else {
-        convert(LogConverter.Direction.UPGRADE, rocksDb, segments);
+        convert();
       }
       Files.deleteIfExists(current);
     }
@@ -88,29 +88,15 @@ public final class LogFormats {
     }
   }
 
-  /** Converts the log back to format 1, unless it has that format or does not exist. */
-  public void downgrade() throws IOException {
-    deleteLeftovers(WORK_PREFIX + "*");
-    if (!isFormat1() && FileDisk.hasLog(segments)) {
-      deleteTree(rocksDb);
-      convert(LogConverter.Direction.DOWNGRADE, segments, rocksDb);
-    }
-    if (isFormat1()) {
-      Fsync.force(directory);
-      deleteTree(segments);
-    }
-  }
-
-  private void convert(LogConverter.Direction direction, Path source, Path target)
-      throws IOException {
+  private void convert() throws IOException {
     try {
       Path copy = Files.createTempDirectory(directory, WORK_PREFIX).resolve("copy");
-      ConverterProcess.convert(direction, source, copy);
+      ConverterProcess.convert(rocksDb, copy);
       SnapshotFiles.force(copy);
-      Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(copy, segments, StandardCopyOption.ATOMIC_MOVE);
       Fsync.force(directory);
     } catch (IOException e) {
-      throw new IOException("the log in " + source + " cannot be converted: " + e.getMessage(), e);
+      throw new IOException("the log in " + rocksDb + " cannot be converted: " + e.getMessage(), e);
     } finally {
       deleteLeftovers(WORK_PREFIX + "*");
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
-import dev.lockstep.server.legacy.rocksdb.RocksDbLog;
+import com.google.common.primitives.Longs;
 import dev.lockstep.server.log.entries.Entry;
 import dev.lockstep.server.log.entries.EntryLog;
 import dev.lockstep.server.log.entries.FileDisk;
@@ -27,6 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DBOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
  * Converts a log that the release before wrote. That node took two snapshots, was restarted, and
@@ -44,6 +49,41 @@ final class LogFormatsIT {
     COPY_RENAMED,
     OLD_LOG_GIVEN_UP,
     OLD_LOG_PARTLY_DELETED
+  }
+
+  /** Writes a log in the layout of SOFAJRaft's {@code RocksDBLogStorage}. */
+  private static final class OldLog implements AutoCloseable {
+    private final DBOptions options =
+        new DBOptions().setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
+    private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    private final RocksDB database;
+
+    OldLog(Path directory) throws RocksDBException {
+      database =
+          RocksDB.open(
+              options,
+              directory.toString(),
+              List.of(
+                  new ColumnFamilyDescriptor("Configuration".getBytes(StandardCharsets.UTF_8)),
+                  new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY)),
+              families);
+    }
+
+    void put(long index, byte[] entry) throws RocksDBException {
+      database.put(Longs.toByteArray(index), entry);
+    }
+
+    void setFirstIndex(long index) throws RocksDBException {
+      byte[] key = "meta/firstLogIndex".getBytes(StandardCharsets.UTF_8);
+      database.put(families.getFirst(), key, Longs.toByteArray(index));
+    }
+
+    @Override
+    public void close() {
+      families.forEach(ColumnFamilyHandle::close);
+      database.close();
+      options.close();
+    }
   }
 
   @BeforeEach
@@ -126,23 +166,13 @@ final class LogFormatsIT {
   }
 
   @Test
-  void aDowngradeKeepsAllEntries() throws IOException {
-    List<Entry> entries = upgrade(member);
-
-    new LogFormats(member).downgrade();
-
-    assertThat(member.toFile().list()).containsOnly("log", "meta", "snapshots");
-    assertThat(upgrade(member)).isEqualTo(entries);
-  }
-
-  @Test
-  void thePlaceholderOfAResetIsLeftOut() throws IOException {
+  void thePlaceholderOfAResetIsLeftOut() throws Exception {
     upgrade(member);
     LogEntry placeholder = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
     placeholder.setId(new LogId(500, 0));
-    try (RocksDbLog old = RocksDbLog.create(member.resolve("log"))) {
-      old.put(500, StoredEntries.encode(placeholder), false);
-      old.finish(500);
+    try (OldLog old = new OldLog(member.resolve("log"))) {
+      old.put(500, StoredEntries.encode(placeholder));
+      old.setFirstIndex(500);
     }
 
     assertThat(upgrade(member)).isEmpty();
@@ -171,15 +201,15 @@ final class LogFormatsIT {
   }
 
   @Test
-  void aLastWriteWhoseFirstBlockIsMissingIsDropped() throws IOException {
+  void aLastWriteWhoseFirstBlockIsMissingIsDropped() throws Exception {
     Entry first = upgrade(member).get(0);
     byte[] encoded = StoredEntries.encode(StoredEntries.toEngine(first));
-    try (RocksDbLog old = RocksDbLog.create(member.resolve("log"));
+    try (OldLog old = new OldLog(member.resolve("log"));
         DirectoryStream<Path> files = Files.newDirectoryStream(member.resolve("log"), "*.log")) {
       Path file = files.iterator().next();
-      old.put(first.index(), encoded, false);
+      old.put(first.index(), encoded);
       int end = (int) Files.size(file);
-      old.put(first.index() + 1, new byte[100_000], false);
+      old.put(first.index() + 1, new byte[100_000]);
       byte[] bytes = Files.readAllBytes(file);
       Arrays.fill(bytes, end, 32 << 10, (byte) 0);
       Files.write(file, bytes);
