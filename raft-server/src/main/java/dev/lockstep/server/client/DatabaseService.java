@@ -27,6 +27,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
+import dev.lockstep.server.request.ServingGate;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.waiting.WaitingQueries;
@@ -169,7 +170,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         + hello.versionMax()
         + (hello.versionMin() > Frame.VERSION
             ? ": upgrade the nodes, or use an older driver"
-            : ": use a newer driver");
+            : ": use a driver of release 0.5.0 or later");
   }
 
   private Greeting letIn(
@@ -185,6 +186,11 @@ public final class DatabaseService implements ClientService, AutoCloseable {
               + "\" does not exist; this cluster keeps \""
               + options.database()
               + "\"");
+    }
+    ServerMessage.Failure closed =
+        ClientMode.isOfDriver(hello) ? ServingGate.refusal(database) : null;
+    if (closed != null) {
+      return Greeting.refusal(closed);
     }
     ClientTraits traits;
     try {
@@ -224,9 +230,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             cancelKey,
             database.topology(),
             proof,
-            mode.welcomedAsStandard(),
+            mode.welcomed().standardMode(),
             database.membership().history(),
-            database.replica().settings().forClients()),
+            mode.welcomed().forClients()),
         conversation,
         null,
         null);

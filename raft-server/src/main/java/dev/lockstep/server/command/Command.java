@@ -42,9 +42,6 @@ public sealed interface Command
    */
   int BYTES_MAX = Limits.FRAME_BYTES_MAX + (1 << 20);
 
-  /** The maximum size of an encoded command for members that read only format 1. */
-  int FORMAT_1_BYTES_MAX = Limits.VERSION_1_FRAME_BYTES_MAX + (1 << 20);
-
   String database();
 
   /**

@@ -182,6 +182,10 @@ public record StatementCommand(
         : this;
   }
 
+  public StatementCommand withTableDigest(int digest) {
+    return digest != 0 && schemaDigest == 0 ? withSchemaDigest(digest) : this;
+  }
+
   /** Whether the leader has added this statement to a client's DDL. It has no result of its own. */
   public boolean updatesCatalog() {
     return kind == Kind.DEFINITION

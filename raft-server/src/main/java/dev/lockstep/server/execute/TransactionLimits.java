@@ -3,7 +3,6 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.sql.runtime.FirstFormat;
 
 /**
  * The limits of an open transaction on the leader.
@@ -29,12 +28,6 @@ public record TransactionLimits(
    * all nodes, or replicas would disagree on whether the request failed.
    */
   public static final int RESULT_BYTES_MAX = 15 << 20;
-
-  /**
-   * The maximum encoded size of a transaction while the cluster uses log format 1. A member that
-   * supports only that format could not resume a larger transaction after a failover.
-   */
-  private static final int FORMAT_1_SCRIPT_BYTES_MAX = 12 << 20;
 
   public static final long NO_TIME_LIMIT = Long.MAX_VALUE;
 
@@ -63,21 +56,6 @@ public record TransactionLimits(
     return resultBytesMax < RESULT_BYTES_MAX
         && result instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE);
-  }
-
-  /**
-   * Returns a copy of these limits that is valid for the given log format version. Version 1 allows
-   * a smaller {@code scriptBytesMax} than later versions, and versions before 5 allow fewer steps.
-   */
-  public TransactionLimits inFormat(int format) {
-    int bytesMax =
-        format > 1 ? scriptBytesMax : Math.min(scriptBytesMax, FORMAT_1_SCRIPT_BYTES_MAX);
-    int countMax =
-        format >= FirstFormat.MANY_STEPS
-            ? stepsMax
-            : Math.min(stepsMax, TransactionCommand.FEW_STEPS_MAX);
-    return new TransactionLimits(
-        totalMillisMax, idleMillisMax, turnMillisMax, countMax, bytesMax, resultBytesMax);
   }
 
   /** Returns the minimum of each of these limits and its counterpart in {@code max}. */

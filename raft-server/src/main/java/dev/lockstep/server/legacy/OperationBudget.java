@@ -73,18 +73,6 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns how many SQLite operations replicas may spend on re-executing a transaction, or 0 if
-   * the default limit suffices. The result is stored in the transaction's log entry.
-   *
-   * @param operations the number of SQLite operations that the transaction's requests used when
-   *     they last ran in sequence
-   */
-  public static long afterSteps(long operations) {
-    long operationsMax = SCRIPT_SPARE * operations;
-    return operationsMax > SCRIPT_LEAST ? operationsMax : 0;
-  }
-
-  /**
    * Returns how many SQLite operations the leader may spend re-executing an open transaction's
    * statements, given how many they originally took.
    */

@@ -50,7 +50,6 @@ final class ManyStepsTest {
 
   @Test
   void leaderAcceptsNoMoreStepsThanAllMembersRead() {
-    assertThat(TransactionLimits.DEFAULT.inFormat(4).stepsMax()).isEqualTo(FEW_STEPS_MAX);
-    assertThat(TransactionLimits.DEFAULT.inFormat(5).stepsMax()).isGreaterThan(1_000_000);
+    assertThat(TransactionLimits.DEFAULT.stepsMax()).isGreaterThan(1_000_000);
   }
 }
