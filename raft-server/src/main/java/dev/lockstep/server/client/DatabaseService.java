@@ -190,7 +190,10 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     ServerMessage.Failure closed =
         ClientMode.isOfDriver(hello) ? ServingGate.refusal(database) : null;
     if (closed != null) {
-      return Greeting.refusal(closed);
+      // A driver goes on searching only if a refusal names nodes to try.
+      return Greeting.refusal(
+          new ServerMessage.Failure(
+              closed.kind(), closed.sqlState(), 0, closed.message(), 0, 0, database.topology()));
     }
     ClientTraits traits;
     try {
