@@ -437,7 +437,7 @@
 
   <profiles>
     <profile>
-      <id>slow-only</id>
+      <id>slow</id>
       <properties>
         <!-- The slow tests keep several processes busy each. -->
         <test.jvms.perCore>1</test.jvms.perCore>

@@ -56,11 +56,11 @@ start_cluster() {
   for port in $client_ports; do
     node=$((node + 1))
     start "$1/n$node.log" "${java:?}" -Xmx256m -Xss16m -cp 'examples/shop/target/lib/*' dev.lockstep.server.cli.Main start \
-      --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop --sql-mode standard
+      --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop
   done
   await_ports
   # Several examples read a row and then write it, which needs serializable transactions.
-  url="jdbc:lockstep://$clients/shop?dialect=postgresql15&isolation=serializable"
+  url="jdbc:lockstep://$clients/shop?isolation=serializable"
   echo "Started three nodes: $url"
 }
 

@@ -82,7 +82,7 @@ lockstep() { n1/bin/lockstep "$@"; }
 
 say "Chinook, a music shop, as a SQLite file"
 login=()
-node n4 --bootstrap --cluster scratch --node n1 --address "127.0.0.1:$r4:$c4" --data scratch --sql-mode standard
+node n4 --bootstrap --cluster scratch --node n1 --address "127.0.0.1:$r4:$c4" --data scratch
 await_health "127.0.0.1:$c4"
 url=127.0.0.1:$c4/shop
 n1/bin/lockstep sql "$url" -f "$repository/examples/shop/src/main/resources/db/migration/V1__tables.sql" > /dev/null

@@ -20,10 +20,8 @@
     <module>support</module>
     <module>cluster</module>
     <module>jdbc</module>
-    <module>mappers</module>
-    <module>migrations</module>
+    <module>applications</module>
     <module>project</module>
-    <module>versions</module>
   </modules>
 
   <properties>
@@ -34,10 +32,18 @@
 
   <profiles>
     <profile>
+      <id>slow</id>
+      <modules>
+        <module>kafka</module>
+        <module>libraries</module>
+      </modules>
+    </profile>
+    <profile>
       <id>all</id>
       <modules>
         <module>kafka</module>
         <module>libraries</module>
+        <module>versions</module>
       </modules>
     </profile>
   </profiles>

@@ -33,11 +33,5 @@
       <version>13.15.0</version>
     </dependency>
 
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test</artifactId>
-      <version>0.5.0</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -26,11 +26,5 @@
       <scope>runtime</scope>
     </dependency>
 
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test</artifactId>
-      <version>0.5.0</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -12,7 +12,7 @@
 
   <artifactId>lockstep-example-shop</artifactId>
   <name>Lockstep: example of a music shop</name>
-  <description>The demonstration of the README, and tests of the project as a whole.</description>
+  <description>The demonstration of the README.</description>
 
   <dependencies>
     <dependency>
@@ -55,17 +55,6 @@
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test-support</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

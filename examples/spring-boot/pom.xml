@@ -23,21 +23,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- As in the other modules: the nodes that the tests start. -->
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.junit</groupId>
-        <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
@@ -73,11 +58,5 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test</artifactId>
-      <version>0.5.0</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

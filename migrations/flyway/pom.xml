@@ -26,12 +26,6 @@
       <artifactId>flyway-core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Behind the fake of Lockstep in this module's tests. -->
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -12,11 +12,9 @@
 
   <artifactId>lockstep-library-tests</artifactId>
   <name>Lockstep: tests of libraries</name>
-  <description>Libraries that keep something in a database, with their own schemas. Built only with -Pall.</description>
+  <description>Libraries that keep something in a database, with their own schemas. Built only with -Pslow or -Pall.</description>
 
   <properties>
-    <!-- Only -Pall builds this module, so none of its tests has run before, whatever its tags. -->
-    <slow-only.groups>any() | none()</slow-only.groups>
     <!-- Libraries that nobody has all at once do not agree on the versions of others. -->
     <enforcer.skip>true</enforcer.skip>
 
@@ -101,6 +99,19 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The examples whose resources would clash with those of tests/applications. -->
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-example-jobs</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-example-flyway</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -7,7 +7,6 @@
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             defaultDatabase="shop" custom="true" embedded="false">
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.5.0.jar" custom="true"/>
-      <property name="dialect" value="postgresql15"/>
     </driver>
   </provider>
   <!-- For connections that were saved with this provider. Its table editor cannot change columns. -->
@@ -16,7 +15,6 @@
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
             custom="true" embedded="false">
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.5.0.jar" custom="true"/>
-      <property name="dialect" value="postgresql"/>
       <!-- Otherwise DBeaver cannot write UUIDs, JSON, intervals and enums, and takes a typed array
            for a single element. -->
       <property name="otherTypes" value="text"/>
@@ -34,7 +32,7 @@
       <parameter name="supports-truncate" value="true"/>
     </driver>
   </provider>
-  <!-- For databases in SQLite's mode. -->
+  <!-- For databases of SQLite's kind. -->
   <provider id="sqlite">
     <driver id="lockstep" name="Lockstep (SQLite mode)" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"

@@ -40,7 +40,7 @@ public final class FeedBenchmark implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String FEED = "bench_feed";
   private static final String COLUMNS =
-      " (id INTEGER PRIMARY KEY, owner INTEGER, amount REAL, state TEXT, note TEXT)";
+      " (id BIGSERIAL PRIMARY KEY, owner INTEGER, amount REAL, state TEXT, note TEXT)";
   private static final int BATCH_ROWS = 1_000;
 
   @Option(
@@ -137,7 +137,7 @@ public final class FeedBenchmark implements Callable<Integer> {
       throws SQLException {
     PreparedStatement insert =
         connection.prepareStatement(
-            "INSERT INTO " + table + " VALUES (NULL, 4711, 19.99, 'new', ?)");
+            "INSERT INTO " + table + " VALUES (DEFAULT, 4711, 19.99, 'new', ?)");
     insert.setString(1, "x".repeat(100));
     return insert;
   }

@@ -48,8 +48,7 @@ final class GrowingCluster implements AutoCloseable {
 
   /** Returns a JDBC URL that lists both nodes, whether or not they are members. */
   String url() {
-    return "jdbc:lockstep://%s,%s/%s?dialect=postgresql15"
-        .formatted(clientAddress(1), clientAddress(2), DATABASE);
+    return "jdbc:lockstep://%s,%s/%s".formatted(clientAddress(1), clientAddress(2), DATABASE);
   }
 
   private String clientAddress(int node) {

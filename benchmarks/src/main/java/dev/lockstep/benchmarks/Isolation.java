@@ -3,7 +3,6 @@ package dev.lockstep.benchmarks;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Properties;
 
 /** The isolation levels at which Lockstep and PostgreSQL are compared. */
 enum Isolation {
@@ -25,12 +24,7 @@ enum Isolation {
    *     comparison
    */
   Connection open(String url) throws SQLException {
-    Properties properties = new Properties();
-    if (this != SERIALIZABLE) {
-      // Without the property, Lockstep ignores the level. PostgreSQL ignores the property.
-      properties.setProperty("isolation", label);
-    }
-    Connection connection = DriverManager.getConnection(url, properties);
+    Connection connection = DriverManager.getConnection(url);
     try {
       connection.setTransactionIsolation(level);
       if (connection.getTransactionIsolation() != level) {
@@ -43,7 +37,7 @@ enum Isolation {
     }
   }
 
-  /** Returns the name on the command line and in the connection property. */
+  /** Returns the name on the command line . */
   @Override
   public String toString() {
     return label;

@@ -44,9 +44,6 @@ public final class PatternBenchmark implements Callable<Integer> {
   @Option(names = "--rows", paramLabel = "N", description = "The size of the jobs' table.")
   private int rows = 200_000;
 
-  @Option(names = "--dialect", paramLabel = "NAME", description = "postgresql15 or postgresql.")
-  private String dialect = "postgresql15";
-
   @Option(names = "--port", paramLabel = "PORT", description = "Client port of the first node.")
   private int port = 7501;
 
@@ -78,15 +75,14 @@ public final class PatternBenchmark implements Callable<Integer> {
       return CommandLine.ExitCode.USAGE;
     }
     Duration duration = Duration.ofMillis(Math.round(seconds * 1_000));
-    List<String> mode = List.of("--sql-mode", "standard");
-    try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"), mode)) {
+    try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
       System.out.printf(
           Locale.ROOT, "%,.0f fdatasync a second%n%s", DiskRate.measure(data).perSecond(), HEADER);
       boolean invariantsHold = true;
       for (UsagePattern pattern : patterns) {
-        Tally ours = PatternRun.run(pattern, cluster.url() + "?dialect=" + dialect, duration);
+        Tally ours = PatternRun.run(pattern, cluster.url(), duration);
         Tally theirs = PatternRun.run(pattern, postgresUrl, duration);
         System.out.printf(
             Locale.ROOT,

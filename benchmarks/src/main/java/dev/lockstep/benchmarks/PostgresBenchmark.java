@@ -78,17 +78,8 @@ public final class PostgresBenchmark implements Callable<Integer> {
       description = "How long to run each just before it is measured.")
   private double settleSeconds = 4;
 
-  @Option(
-      names = "--sql-mode",
-      paramLabel = "MODE",
-      description = "standard or sqlite. With --replica it is always sqlite.")
+  @Option(names = "--sql-mode", paramLabel = "MODE", description = "standard or sqlite. ")
   private String sqlMode = "standard";
-
-  @Option(
-      names = "--dialect",
-      paramLabel = "NAME",
-      description = "The dialect in Lockstep's URL. SQLite's mode has none.")
-  private String dialect = "postgresql15";
 
   @Option(names = "--warehouses", paramLabel = "N", description = "Warehouses of tpcc.")
   private int warehouses = Scale.DEFAULT_WAREHOUSES;
@@ -141,7 +132,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
     }
     Scale scale = Scale.of(ROWS, warehouses);
 
-    List<String> mode = List.of("--sql-mode", replica ? "sqlite" : sqlMode);
+    List<String> mode = List.of("--sql-mode", sqlMode);
     try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"), mode)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
@@ -149,7 +140,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
         new ReplicaBenchmark(cluster, postgresUrl, data, warmUpSeconds, seconds).run();
         return 0;
       }
-      List<String> urls = List.of(withDialect(cluster.url()), postgresUrl);
+      List<String> urls = List.of(cluster.url(), postgresUrl);
       for (Workload workload : reusing) {
         System.out.println("Loading: " + workload.label());
         onAll(urls, connection -> workload.createTables(connection, scale));
@@ -176,14 +167,10 @@ public final class PostgresBenchmark implements Callable<Integer> {
     return 0;
   }
 
-  private String withDialect(String url) {
-    return sqlMode.equals("standard") ? url + "?dialect=" + dialect : url;
-  }
-
   private void compare(BenchmarkCluster cluster, Cell cell, Isolation level, Scale scale)
       throws Exception {
     int leader = cluster.leader();
-    LoadResult ours = measure(cell, level, scale, withDialect(cluster.url(leader)));
+    LoadResult ours = measure(cell, level, scale, cluster.url(leader));
     if (cluster.leader() != leader) {
       // The driver reaches a new leader directly, without the delay.
       System.out.println("The leader has changed: discard the next line");

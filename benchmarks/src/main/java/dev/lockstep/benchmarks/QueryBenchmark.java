@@ -59,9 +59,6 @@ public final class QueryBenchmark implements Callable<Integer> {
   @Option(names = "--zone", paramLabel = "ZONE", description = "The time zone of the sessions.")
   private ZoneId zone = ZoneId.of("UTC");
 
-  @Option(names = "--dialect", paramLabel = "NAME", description = "The dialect in Lockstep's URL.")
-  private String dialect = "postgresql15";
-
   @Option(names = "--port", paramLabel = "PORT", description = "Client port of the node.")
   private int port = 7501;
 
@@ -100,12 +97,11 @@ public final class QueryBenchmark implements Callable<Integer> {
   private boolean run(Suite suite) throws Exception {
     String name =
         (suite.tables() + "_" + scale.toPlainString()).toLowerCase(Locale.ROOT).replace('.', '_');
-    List<String> mode = List.of("--sql-mode", "standard");
     try (BenchmarkCluster node =
-        new BenchmarkCluster(1, data.resolve(name), port, List.of("-Xmx1g"), mode)) {
+        new BenchmarkCluster(1, data.resolve(name), port, List.of("-Xmx1g"), List.of())) {
       Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop-node"));
       node.start();
-      try (Connection ours = DriverManager.getConnection(node.url() + "?dialect=" + dialect);
+      try (Connection ours = DriverManager.getConnection(node.url());
           Connection theirs = DriverManager.getConnection(postgresUrl + "&stringtype=unspecified");
           Statement statement = theirs.createStatement()) {
         statement.execute("CREATE SCHEMA IF NOT EXISTS " + name);

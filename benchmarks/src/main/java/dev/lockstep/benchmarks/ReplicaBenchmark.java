@@ -55,7 +55,7 @@ final class ReplicaBenchmark {
   void run() throws Exception {
     createTable(postgresUrl, "product", PRODUCTS, 40);
     createTable(cluster.url(), "product", PRODUCTS, 40);
-    execute(cluster.url(), "CREATE TABLE orders (id INTEGER PRIMARY KEY, product INTEGER)");
+    execute(cluster.url(), "CREATE TABLE orders (id BIGSERIAL PRIMARY KEY, product INTEGER)");
     execute(cluster.url(), "CREATE FEED catalog ON product KEEP 1 HOUR");
 
     print("| read by key, one client | replica/s | node/s | PostgreSQL/s | ratio | p50 µs |");

@@ -141,7 +141,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   private void fill(BenchmarkCluster cluster) throws SQLException {
     try (Connection connection = DriverManager.getConnection(cluster.url());
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE large(id INTEGER PRIMARY KEY, n INTEGER, v BLOB)");
+      statement.execute("CREATE TABLE large(id SERIAL PRIMARY KEY, n INTEGER, v BLOB)");
       try (PreparedStatement insert =
           connection.prepareStatement("INSERT INTO large(n, v) VALUES (0, randomblob(?))")) {
         for (long done = 0; done < rows; done += ROWS_PER_BATCH) {

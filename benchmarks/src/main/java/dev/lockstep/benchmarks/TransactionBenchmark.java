@@ -245,6 +245,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
   private LoadRun.ConnectionSource mode(String mode) {
     Properties properties = new Properties();
     properties.setProperty("transactionMode", mode);
+    properties.setProperty("isolation", "serializable");
     return () -> DriverManager.getConnection(cluster.url(), properties);
   }
 
@@ -265,7 +266,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
   private Connection beginIdle() throws SQLException {
     Connection connection = mode("queued").open();
     try (Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE IF NOT EXISTS bench_idle (id INTEGER PRIMARY KEY)");
+      statement.execute("CREATE TABLE IF NOT EXISTS bench_idle (id BIGSERIAL PRIMARY KEY)");
       connection.setAutoCommit(false);
       statement.execute("INSERT INTO bench_idle DEFAULT VALUES");
       return connection;

@@ -1,20 +1,20 @@
 CREATE TABLE artist (
   fame INTEGER NOT NULL,
-  id INTEGER PRIMARY KEY,
+  id SERIAL PRIMARY KEY,
   name TEXT NOT NULL UNIQUE,
   version INTEGER NOT NULL
 );
 CREATE TABLE album (
-  id INTEGER PRIMARY KEY,
+  id SERIAL PRIMARY KEY,
   title TEXT NOT NULL,
   released DATE,
   price DECIMAL(10, 2),
   available BOOLEAN NOT NULL,
-  changed TIMESTAMP,
+  changed TIMESTAMPTZ,
   recorded TIMESTAMP,
   length TIME,
   announced TIMESTAMP,
-  broadcast ${broadcast}
+  broadcast TIME
 );
 CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER NOT NULL);
 INSERT INTO counter VALUES (1, 0);

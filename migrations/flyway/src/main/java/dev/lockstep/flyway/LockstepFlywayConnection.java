@@ -1,7 +1,6 @@
 package dev.lockstep.flyway;
 
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
@@ -14,8 +13,6 @@ import org.flywaydb.core.internal.exception.FlywaySqlException;
 final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> {
   /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;
-
-  private static final String CURRENT_SCHEMA = "SELECT current_schema()";
 
   private final MigrationSession session;
 
@@ -30,26 +27,24 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
     session.abandonBlock();
   }
 
-  /** Whether the connection has asked for real schemas, and can so change its search path. */
-  boolean hasRealSchemas() {
+  /** Whether the database is of PostgreSQL's kind, which has schemas and a search path. */
+  boolean hasSchemas() {
     try {
-      return Boolean.parseBoolean(getJdbcConnection().getClientInfo("realSchemas"));
+      return "standard".equals(getJdbcConnection().getClientInfo("sqlMode"));
     } catch (SQLException e) {
-      throw new FlywaySqlException("Unable to read the property realSchemas", e);
+      throw new FlywaySqlException("Unable to read the kind of the database", e);
     }
   }
 
   @Override
   protected String getCurrentSchemaNameOrSearchPath() throws SQLException {
-    return hasRealSchemas()
-        ? jdbcTemplate.queryForString("SHOW search_path")
-        : Objects.requireNonNullElse(getJdbcConnection().getSchema(), LockstepSchema.MAIN);
+    return hasSchemas() ? jdbcTemplate.queryForString("SHOW search_path") : LockstepSchema.MAIN;
   }
 
   /** Returns null if no schema of the search path exists, and Flyway's settings name one. */
   @Override
   protected Schema<?, ?> doGetCurrentSchema() throws SQLException {
-    if (!hasRealSchemas()) {
+    if (!hasSchemas()) {
       return super.doGetCurrentSchema();
     }
     String current = getJdbcConnection().getSchema();
@@ -79,36 +74,21 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
 
   @Override
   protected void doChangeCurrentSchemaOrSearchPathTo(String path) throws SQLException {
-    if (hasRealSchemas()) {
+    if (hasSchemas()) {
       jdbcTemplate.queryForString("SELECT set_config('search_path', ?, false)", path);
     }
   }
 
   @Override
   public LockstepSchema getSchema(String name) {
-    String ofDefault = hasRealSchemas() ? LockstepSchema.PUBLIC : LockstepSchema.MAIN;
-    boolean isDefault =
-        name.equalsIgnoreCase(LockstepSchema.PUBLIC) || name.equals(LockstepSchema.MAIN);
-    LockstepSchema schema =
-        new LockstepSchema(jdbcTemplate, database, isDefault ? ofDefault : name);
-    if (!isDefault && !hasRealSchemas()) {
-      refuseIfOffThePath(schema);
+    if (name.equals(LockstepSchema.MAIN) && hasSchemas()) {
+      // As a new schema it would have no history, and all migrations would run again.
+      throw new FlywayException(
+          "the default schema is public; name it instead of main in Flyway's settings");
     }
-    return schema;
-  }
-
-  /** The path cannot change without real schemas, so migrations would run in another schema. */
-  private void refuseIfOffThePath(LockstepSchema schema) {
-    try {
-      if (schema.isFurther()
-          && !schema.getName().equalsIgnoreCase(jdbcTemplate.queryForString(CURRENT_SCHEMA))) {
-        throw new FlywayException(
-            "working in the schema %s needs dialect=postgresql15, or realSchemas=true"
-                .formatted(schema.getName()));
-      }
-    } catch (SQLException e) {
-      throw new FlywaySqlException("Unable to look up the schema " + schema, e);
-    }
+    String ofDefault = hasSchemas() ? LockstepSchema.PUBLIC : LockstepSchema.MAIN;
+    return new LockstepSchema(
+        jdbcTemplate, database, name.equalsIgnoreCase(LockstepSchema.PUBLIC) ? ofDefault : name);
   }
 
   /**

@@ -53,7 +53,7 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
     String index = table.getName() + "_s_idx";
     // SQLite takes the schema from the index's name, and PostgreSQL from the table's.
     String indexOnTable =
-        getMainConnection().hasRealSchemas()
+        getMainConnection().hasSchemas()
             ? quote(index) + " ON " + table
             : quote(table.getSchema().getName(), index) + " ON " + quote(table.getName());
     return "CREATE TABLE IF NOT EXISTS "

@@ -21,8 +21,8 @@ import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
  *
  * <p>A transaction runs wholly with foreign keys or wholly without. So it cannot hold both a {@code
  * PRAGMA foreign_keys = OFF} and a cascade. If a script may need both, and Flyway's {@code mixed}
- * option is on, the script runs without a transaction, as on SQLite. So does a plain VACUUM, and
- * with real schemas a CREATE INDEX CONCURRENTLY, which in a transaction would stop other writes.
+ * option is on, the script runs without a transaction, as on SQLite. So does a plain VACUUM, and in
+ * PostgreSQL's kind a CREATE INDEX CONCURRENTLY, which in a transaction would stop other writes.
  * All other scripts run in one.
  */
 final class LockstepParser extends SQLiteParser {
@@ -114,11 +114,11 @@ final class LockstepParser extends SQLiteParser {
   }
 
   private boolean needsAutocommit(StatementKind kind) {
-    // Without real schemas, scripts may rely on mixing such statements with others.
+    // In SQLite's kind, scripts may rely on mixing such statements with others.
     return kind == StatementKind.VACUUM
         || (kind == StatementKind.MAINTENANCE
             && parsingContext.getDatabase() instanceof LockstepFlywayDatabase database
-            && database.getMainConnection().hasRealSchemas());
+            && database.getMainConnection().hasSchemas());
   }
 
   @Override

@@ -11,9 +11,9 @@ import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /**
- * A schema as Flyway sees it. The default schema, {@code main} or {@code public}, can only be
- * filled and emptied. On a connection without real schemas, creating another schema gives {@code
- * main} a second name, provided that the database is empty.
+ * A schema as Flyway sees it. The default schema, {@code public} in PostgreSQL's kind and {@code
+ * main} in SQLite's, can only be filled and emptied. A database from an earlier release may have a
+ * second name for it.
  */
 final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable> {
   static final String MAIN = "main";
@@ -93,7 +93,7 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   /** Whether this is an existing schema besides the default one, and not just a name for that. */
-  boolean isFurther() throws SQLException {
+  private boolean isFurther() throws SQLException {
     return furtherSchemas().stream().anyMatch(name::equalsIgnoreCase);
   }
 
@@ -131,8 +131,9 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
 
   @Override
   protected void doCreate() throws SQLException {
-    if (!"standard".equals(jdbcTemplate.getConnection().getClientInfo("sqlMode"))) {
-      throw new FlywayException("Lockstep has the schema main only; cannot create " + name);
+    if (!database.getMainConnection().hasSchemas()) {
+      throw new FlywayException(
+          "a database of SQLite's kind has the schema main only; cannot create " + name);
     }
     jdbcTemplate.execute("CREATE SCHEMA IF NOT EXISTS " + database.quote(name));
   }
@@ -146,9 +147,9 @@ final class LockstepSchema extends Schema<LockstepFlywayDatabase, LockstepTable>
   }
 
   /**
-   * Drops the schema's objects in one transaction. A database with one schema may be in SQLite's
-   * mode or on an older node, so there all views and tables are dropped one by one. Foreign keys
-   * are off meanwhile, so that a drop neither checks nor changes the rows of other tables.
+   * Drops the schema's objects in one transaction. A database with one schema may be of SQLite's
+   * kind, so there all views and tables are dropped one by one. Foreign keys are off meanwhile, so
+   * that a drop neither checks nor changes the rows of other tables.
    */
   @Override
   protected void doClean() throws SQLException {

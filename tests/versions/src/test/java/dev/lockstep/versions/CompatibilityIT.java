@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * says nothing. {@code -Drenew=true} writes the table anew, from the reports of a whole build.
  */
 @Tag("slow")
+@Tag("release")
 final class CompatibilityIT {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
   private static final Path DOCUMENT = ROOT.resolve("docs/guides/FRAMEWORKS.md");
@@ -40,21 +39,21 @@ final class CompatibilityIT {
 
   private static final String TESTKIT = "testkit/target/failsafe-reports";
   private static final String JDBC = "tests/jdbc/target/failsafe-reports";
-  private static final String MAPPERS = "tests/mappers/target/failsafe-reports";
-  private static final String MIGRATIONS = "tests/migrations/target/failsafe-reports";
+  private static final String APPLICATIONS = "tests/applications/target/failsafe-reports";
   private static final String SPRING = "integrations/spring-boot/target/failsafe-reports";
   private static final String LIBRARIES = "tests/libraries/target/failsafe-reports";
 
   private static final List<Tested> ALL =
       List.of(
-          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-10", "FlywayIT"),
-          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-11", "FlywayIT"),
-          new Tested("Flyway", "flyway-core", MIGRATIONS + "-flyway-12", "FlywayIT"),
-          new Tested("Flyway", "flyway-core", MIGRATIONS, "FlywayIT"),
-          new Tested("Liquibase", "liquibase-core", MIGRATIONS, "LiquibaseIT"),
-          new Tested("Liquibase", "liquibase-core", MIGRATIONS + "-liquibase-5", "LiquibaseIT"),
-          new Tested("Hibernate ORM", "hibernate-core", MAPPERS, "HibernateIT"),
-          new Tested("Hibernate ORM", "hibernate-core", MAPPERS + "-hibernate-7", "HibernateIT"),
+          new Tested("Flyway", "flyway-core", APPLICATIONS + "-flyway-10", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", APPLICATIONS + "-flyway-11", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", APPLICATIONS + "-flyway-12", "FlywayIT"),
+          new Tested("Flyway", "flyway-core", APPLICATIONS, "FlywayIT"),
+          new Tested("Liquibase", "liquibase-core", APPLICATIONS, "LiquibaseIT"),
+          new Tested("Liquibase", "liquibase-core", APPLICATIONS + "-liquibase-5", "LiquibaseIT"),
+          new Tested("Hibernate ORM", "hibernate-core", APPLICATIONS, "HibernateIT"),
+          new Tested(
+              "Hibernate ORM", "hibernate-core", APPLICATIONS + "-hibernate-7", "HibernateIT"),
           new Tested("Spring Boot", "spring-boot", SPRING, "SpringBootIT"),
           new Tested("Spring Framework", "spring-jdbc", SPRING, "SpringBootIT"),
           new Tested("Spring Data JDBC", "spring-data-jdbc", SPRING, "SpringBootIT"),
@@ -74,10 +73,10 @@ final class CompatibilityIT {
           new Tested("Axon", "axon-messaging", LIBRARIES, "ProcessLibrariesIT"),
           new Tested("Camel", "camel-sql", LIBRARIES, "ProcessLibrariesIT"),
           new Tested("Flowable", "flowable-engine", LIBRARIES, "ProcessLibrariesIT"),
-          new Tested("jOOQ", "jooq", MAPPERS, "JooqIT"),
-          new Tested("Jdbi", "jdbi3-core", MAPPERS, "JdbiIT"),
-          new Tested("MyBatis", "mybatis", MAPPERS, "MyBatisIT"),
-          new Tested("Exposed", "exposed-jdbc", MAPPERS, "ExposedIT"),
+          new Tested("jOOQ", "jooq", APPLICATIONS, "JooqIT"),
+          new Tested("Jdbi", "jdbi3-core", APPLICATIONS, "JdbiIT"),
+          new Tested("MyBatis", "mybatis", APPLICATIONS, "MyBatisIT"),
+          new Tested("Exposed", "exposed-jdbc", APPLICATIONS, "ExposedIT"),
           new Tested("HikariCP", "HikariCP", JDBC, "PoolsIT"),
           new Tested("c3p0", "c3p0", JDBC, "PoolsIT"),
           new Tested("Commons DBCP", "commons-dbcp2", JDBC, "PoolsIT"),
@@ -90,15 +89,10 @@ final class CompatibilityIT {
   void theTableSaysWhatTheTestsHaveShown() throws IOException {
     List<Result> results = new ArrayList<>();
     for (Tested tested : ALL) {
-      // A class whose slow tests have run apart from its others has two reports.
-      Set<Result> distinct = new LinkedHashSet<>();
-      for (String suffix : List.of("", "-slow")) {
-        Path report = report(tested, ROOT.resolve(tested.reports() + suffix));
-        if (report != null) {
-          distinct.add(result(tested, Files.readString(report)));
-        }
+      Path report = report(tested, ROOT.resolve(tested.reports()));
+      if (report != null) {
+        results.add(result(tested, Files.readString(report)));
       }
-      results.addAll(distinct);
     }
     if (Boolean.getBoolean("renew")) {
       assertThat(results).as("reports of a whole build").hasSameSizeAs(ALL);

@@ -51,7 +51,7 @@ public final class Failover {
 
   private static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url + "?dialect=postgresql15&isolation=serializable");
+    config.setJdbcUrl(url + "?isolation=serializable");
     config.setMaximumPoolSize(CASHIERS);
     return new HikariDataSource(config);
   }

@@ -27,7 +27,7 @@ final class Libraries {
 
   static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url + "?dialect=postgresql15&isolation=serializable");
+    config.setJdbcUrl(url + "?isolation=serializable");
     return new HikariDataSource(config);
   }
 
@@ -36,17 +36,13 @@ final class Libraries {
     return new StdSchedulerFactory(quartzSettings(url, instance)).getScheduler();
   }
 
-  /**
-   * Loads Quartz's settings. Quartz keeps using a transaction after an error, so it needs {@code
-   * requireRollback}, which the dialect implies.
-   */
+  /** Loads Quartz's settings. */
   static Properties quartzSettings(String url, String instance) throws IOException {
     Properties settings = new Properties();
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {
       settings.load(file);
     }
-    settings.setProperty(
-        "org.quartz.dataSource.lockstep.URL", url + "?dialect=postgresql15&isolation=serializable");
+    settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?isolation=serializable");
     // Set the instance id explicitly. Quartz's AUTO setting would give the same id to processes
     // that start on one host in the same millisecond.
     settings.setProperty("org.quartz.scheduler.instanceId", instance);

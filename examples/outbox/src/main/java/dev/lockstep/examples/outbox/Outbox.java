@@ -50,7 +50,7 @@ public final class Outbox {
       out.println("Started three nodes; " + cluster.awaitLeader(PATIENCE) + " leads");
       String url =
           cluster.jdbcUrl()
-              + "?dialect=postgresql15&isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+              + "?isolation=serializable&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
       try (Connection shop = DriverManager.getConnection(url)) {
         createSchema(shop);
         Future<String> total = threads.submit(() -> LiveTotal.watch(url, ORDERS));

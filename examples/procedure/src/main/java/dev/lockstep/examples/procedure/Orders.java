@@ -11,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.util.Properties;
 
 /** An example that places each order with one call of a stored procedure. */
 public final class Orders {
@@ -26,9 +25,7 @@ public final class Orders {
   }
 
   static void run(String url, PrintStream out) throws SQLException, IOException {
-    Properties settings = new Properties();
-    settings.setProperty("dialect", "postgresql15");
-    try (Connection connection = DriverManager.getConnection(url, settings);
+    try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
         InputStream schema = Orders.class.getResourceAsStream("/schema.sql")) {
       statement.execute(new String(schema.readAllBytes(), StandardCharsets.UTF_8));

@@ -174,7 +174,7 @@ public final class ShopDemo implements Callable<Integer> {
   private HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
     config.setPoolName("shop");
-    config.setJdbcUrl(url + "?dialect=postgresql15&isolation=serializable");
+    config.setJdbcUrl(url + "?isolation=serializable");
     config.setMaximumPoolSize(threads);
     String limit = Patience.LIMIT.toSeconds() + "s";
     config.setConnectionTimeout(Patience.LIMIT.toMillis());

@@ -37,6 +37,13 @@ public final class LockstepEnvironmentPostProcessor
           "spring.quartz.properties.org.quartz.jobStore.clusterCheckinInterval", "2000",
           "spring.quartz.properties.org.quartz.scheduler.dbFailureRetryInterval", "2000");
 
+  /**
+   * Quartz would go on after a 40001, and mark a job's trigger as broken. In SQLite's kind, only
+   * this property prevents that.
+   */
+  private static final String REQUIRE_ROLLBACK =
+      "spring.datasource.hikari.data-source-properties.requireRollback";
+
   /** Runs last, after the application's own settings have been loaded. */
   @Override
   public int getOrder() {
@@ -60,6 +67,7 @@ public final class LockstepEnvironmentPostProcessor
     Map<String, Object> defaults = new LinkedHashMap<>(Map.of(DRIVER_CLASS, DRIVER));
     if ("jdbc".equalsIgnoreCase(environment.getProperty(QUARTZ_STORE))) {
       defaults.putAll(QUARTZ_INTERVALS);
+      defaults.put(REQUIRE_ROLLBACK, "true");
     }
     if (PGJDBC.equals(environment.getProperty(DRIVER_CLASS))) {
       // That driver would refuse the URL.

@@ -4,8 +4,6 @@ import org.springframework.core.env.Environment;
 
 /** Reads the data source URL from the application's settings. */
 final class LockstepUrl {
-  /** The prefix of the settings that the pool passes to the driver. */
-  static final String OF_POOL = "spring.datasource.hikari.data-source-properties.";
 
   private static final String PROPERTY = "spring.datasource.url";
   private static final String PREFIX = "jdbc:lockstep:";

@@ -70,7 +70,7 @@ final class ProceduresIT {
     application =
         new SpringApplicationBuilder(Bank.class)
             .properties(
-                "spring.datasource.url=" + node.jdbcUrl() + "?sqlMode=standard",
+                "spring.datasource.url=" + node.jdbcUrl(),
                 "spring.flyway.locations=classpath:bank",
                 "spring.main.banner-mode=off")
             .run();

@@ -1,6 +1,5 @@
 package dev.lockstep.spring.boot;
 
-import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -22,9 +21,6 @@ record Album(
     LocalTime length,
     LocalDate announced,
     LocalTime broadcast) {
-  /** Sets the type of the column broadcast. Only SQLite's mode stores a time in a TIMESTAMP. */
-  static final String BROADCAST_TYPE_PROPERTY =
-      "spring.flyway.placeholders.broadcast=" + TestedMode.selected().choose("TIMESTAMP", "TIME");
 
   static Album titled(String title) {
     return new Album(

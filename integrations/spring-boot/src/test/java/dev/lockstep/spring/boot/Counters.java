@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.resilience.annotation.Retryable;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** A service whose transactions are run again when they are lost. */
@@ -25,7 +26,7 @@ class Counters {
   /**
    * @param between runs after the counter was read
    */
-  @Transactional
+  @Transactional(isolation = Isolation.SERIALIZABLE)
   public void increment(Runnable between) {
     attempts.incrementAndGet();
     int n = jdbc.sql("SELECT n FROM counter WHERE id = 1").query(Integer.class).single();

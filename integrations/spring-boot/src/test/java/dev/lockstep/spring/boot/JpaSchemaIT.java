@@ -3,7 +3,6 @@ package dev.lockstep.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,9 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Tables that Hibernate 7 makes of entities. */
 @Tag("slow")
 class JpaSchemaIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP =
-      LockstepExtension.oneNode().withSchema(TestedMode.selected()::applyTo);
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private static final String TYPE_OF_ID =
       "SELECT type FROM pragma_table_info('artist') WHERE name = 'id'";
@@ -52,17 +49,6 @@ class JpaSchemaIT {
           application("spring.jpa.hibernate.ddl-auto=" + action)) {
         assertThat(again.getBean(Artists.class).count()).isEqualTo(1);
       }
-    }
-  }
-
-  /** What the dialect is there for; when this fails Hibernate's own may do. */
-  @Test
-  void hibernatesOwnDialectLeavesTheTypeOut() {
-    try (ConfigurableApplicationContext made =
-        application(
-            "spring.jpa.hibernate.ddl-auto=create",
-            "spring.jpa.database-platform=org.hibernate.community.dialect.SQLiteDialect")) {
-      assertThat(typeOfId(made)).isEmpty();
     }
   }
 

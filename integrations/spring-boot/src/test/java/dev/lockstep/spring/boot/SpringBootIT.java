@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -63,7 +62,7 @@ class SpringBootIT {
     TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
     cluster = LocalCluster.start(directory, 3, node -> node.withElectionTimeoutMillis(3_000));
     cluster.awaitLeader(PATIENCE);
-    TestedMode.selected().applyTo(cluster.jdbcUrl());
+
     ExecutorService executor = Executors.newFixedThreadPool(INSTANCES);
     try {
       List<Future<ConfigurableApplicationContext>> starting =
@@ -84,8 +83,8 @@ class SpringBootIT {
         .properties(
             "spring.datasource.url="
                 + cluster.jdbcUrl()
-                + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m",
-            Album.BROADCAST_TYPE_PROPERTY,
+                + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m"
+                + "&targetServerType=preferFollower&readConsistency=process",
             "spring.main.banner-mode=off",
             "spring.jpa.hibernate.ddl-auto=validate",
             "spring.jpa.open-in-view=false",
@@ -161,14 +160,12 @@ class SpringBootIT {
     assertThat(albums.findById(stored.id())).contains(stored);
     assertThat(
             bean(JdbcClient.class)
-                .sql("SELECT concat_ws('|', released, changed, recorded, length) FROM album")
+                .sql(
+                    "SELECT concat_ws('|', released, changed AT TIME ZONE 'UTC', recorded, length)"
+                        + " FROM album")
                 .query(String.class)
                 .single())
-        .isEqualTo(
-            TestedMode.selected()
-                .choose(
-                    "1991-09-24 00:00:00|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38.120",
-                    "1991-09-24|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38.12"));
+        .isEqualTo("1991-09-24|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38.12");
     List<Album> more =
         albums.saveAll(IntStream.range(0, 5).mapToObj(i -> Album.titled("more " + i)).toList());
     assertThat(more).extracting(Album::id).doesNotContainNull().doesNotHaveDuplicates();

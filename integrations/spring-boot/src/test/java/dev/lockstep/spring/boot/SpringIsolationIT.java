@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.replica.ReplicaStatus;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -31,10 +30,10 @@ class SpringIsolationIT {
   void transactionsHaveTheLevelThatTheyAskFor(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
       cluster.awaitLeader(PATIENCE);
-      TestedMode.selected().applyTo(cluster.jdbcUrl());
+
       String url =
           cluster.createDatabase("levels")
-              + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m&isolation=readCommitted"
+              + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m"
               + "&replicaFeed=catalog&replicaIdleTimeout=0&replica="
               + directory.resolve("replica");
       try (ConfigurableApplicationContext shop =
@@ -42,7 +41,6 @@ class SpringIsolationIT {
               .web(WebApplicationType.NONE)
               .properties(
                   "spring.datasource.url=" + url,
-                  Album.BROADCAST_TYPE_PROPERTY,
                   "spring.main.banner-mode=off",
                   "spring.main.register-shutdown-hook=false")
               .run()) {

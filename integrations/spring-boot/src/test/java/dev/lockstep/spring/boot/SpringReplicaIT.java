@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.replica.ReplicaStatus;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -76,7 +75,7 @@ class SpringReplicaIT {
   private static ConfigurableApplicationContext start(LocalCluster cluster, Path replica)
       throws SQLException {
     cluster.awaitLeader(PATIENCE);
-    TestedMode.selected().applyTo(cluster.jdbcUrl());
+
     return new SpringApplicationBuilder(Shop.class)
         .web(WebApplicationType.NONE)
         .properties(
@@ -86,7 +85,6 @@ class SpringReplicaIT {
                 + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m"
                 + "&replicaFeed=catalog&replicaIdleTimeout=0&replica="
                 + replica,
-            Album.BROADCAST_TYPE_PROPERTY,
             "spring.main.banner-mode=off",
             "spring.main.register-shutdown-hook=false")
         .run();

@@ -11,7 +11,6 @@ import dev.lockstep.spring.library.Library.Label;
 import dev.lockstep.spring.library.Library.Loan;
 import dev.lockstep.spring.library.Library.Shelf;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -26,14 +25,11 @@ import java.util.Map;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -51,9 +47,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The starter in both SQL modes and outside UTC. The POM also runs this on Spring Boot 3.5. */
-@ParameterizedClass
-@EnumSource(TestedMode.class)
+/** The starter outside UTC. The POM also runs this on Spring Boot 3.5. */
 final class StarterIT {
   private static final TimeZone HOME = TimeZone.getDefault();
   private static final LocalDate DAY = LocalDate.of(2026, 1, 31);
@@ -62,18 +56,16 @@ final class StarterIT {
   private static LocalCluster node;
   private static ConfigurableApplicationContext application;
 
-  @Parameter TestedMode mode;
-
   private final Books books = application.getBean(Books.class);
   private final JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
   private final JdbcAggregateTemplate aggregates = application.getBean(JdbcAggregateTemplate.class);
 
-  @BeforeParameterizedClassInvocation
-  static void start(TestedMode mode) throws Exception {
+  @BeforeAll
+  static void start() throws Exception {
     TimeZone.setDefault(TimeZone.getTimeZone("America/New_York"));
-    node = LocalCluster.start(directory.resolve(mode.name()), 1);
+    node = LocalCluster.start(directory, 1);
     node.awaitLeader(Duration.ofMinutes(5));
-    mode.applyTo(node.jdbcUrl());
+
     application =
         new SpringApplicationBuilder(Library.class)
             .properties(
@@ -84,7 +76,7 @@ final class StarterIT {
     application.getBean(JdbcMappingContext.class).setSingleQueryLoadingEnabled(true);
   }
 
-  @AfterParameterizedClassInvocation
+  @AfterAll
   static void stop() {
     TimeZone.setDefault(HOME);
     if (application != null) {
@@ -167,7 +159,7 @@ final class StarterIT {
   }
 
   @Test
-  void handWrittenLikeKeepsTheMeaningOfItsMode() {
+  void backslashEscapesInAHandWrittenLike() {
     save("c\\d", "c_");
 
     assertThat(
@@ -177,7 +169,7 @@ final class StarterIT {
                 .param("pattern", "c\\_")
                 .query(String.class)
                 .list())
-        .containsExactly(mode.choose("c\\d", "c_"));
+        .containsExactly("c_");
   }
 
   @Test
