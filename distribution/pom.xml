@@ -30,6 +30,12 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-server</artifactId>
     </dependency>
+    <!-- For the converter of old logs. -->
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-metrics</artifactId>

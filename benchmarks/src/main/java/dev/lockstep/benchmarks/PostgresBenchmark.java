@@ -78,7 +78,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
       description = "How long to run each just before it is measured.")
   private double settleSeconds = 4;
 
-  @Option(names = "--sql-mode", paramLabel = "MODE", description = "standard or sqlite. ")
+  @Option(names = "--sql-mode", paramLabel = "MODE", description = "standard or sqlite.")
   private String sqlMode = "standard";
 
   @Option(names = "--warehouses", paramLabel = "N", description = "Warehouses of tpcc.")

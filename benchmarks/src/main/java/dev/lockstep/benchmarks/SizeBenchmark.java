@@ -1,6 +1,8 @@
 package dev.lockstep.benchmarks;
 
-import dev.lockstep.sql.file.PlainFileMode;
+import static dev.lockstep.server.command.Command.FORMAT_VERSION;
+
+import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.value.Collation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -201,9 +203,9 @@ public final class SizeBenchmark implements Callable<Integer> {
     }
   }
 
-  /** Writes a database in the standard mode, with one page and one random code for each item. */
+  /** Writes a database of PostgreSQL's kind, with one page and one random code for each item. */
   private static void fill(Path file, long items) throws SQLException {
-    PlainFileMode.createEmpty(file, /* standardMode= */ true, Collation.C);
+    new EmptyDatabase(/* standardMode= */ true, Collation.C).writeTo(file, FORMAT_VERSION);
     SplittableRandom random = new SplittableRandom(1);
     byte[] body = new byte[ROW_BYTES];
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);

@@ -193,9 +193,9 @@ final class HibernateDatesIT extends HibernateOnNodes {
   }
 
   @Test
-  void aTimestampThatIsCastToATimeHasWholeSeconds() {
+  void aTimestampThatIsCastToATimeKeepsItsFraction() {
     inTransaction(session -> session.persist(new Appointment(1, MOMENTS.get(0))));
-    assertThat(values("cast(at as LocalTime)")).isEqualTo(List.of(LocalTime.of(12, 34, 56)));
+    assertThat(values("cast(at as LocalTime)")).isEqualTo(List.of(MOMENTS.get(0).toLocalTime()));
   }
 
   @Test

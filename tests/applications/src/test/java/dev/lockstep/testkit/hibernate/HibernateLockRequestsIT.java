@@ -104,7 +104,8 @@ final class HibernateLockRequestsIT {
     sessions =
         new Configuration()
             .addAnnotatedClass(Seat.class)
-            .setProperty("hibernate.connection.url", node.jdbcUrl())
+            // Hibernate 6 sends PostgreSQL no timeout but NOWAIT.
+.setProperty("hibernate.connection.url", node.jdbcUrl() + "?options=-c%20lock_timeout=30")
             .setProperty("hibernate.hbm2ddl.auto", "create-only")
             .buildSessionFactory();
     sessions.inTransaction(session ->
