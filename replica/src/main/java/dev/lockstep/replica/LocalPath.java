@@ -2,7 +2,6 @@ package dev.lockstep.replica;
 
 import dev.lockstep.jdbc.spi.LocalReplica.Requirements;
 import dev.lockstep.jdbc.spi.RemoteReason;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SearchPath;
@@ -24,16 +23,12 @@ final class LocalPath {
    * @throws RemoteReadException if only a node knows the first schema
    */
   static ClientOptions optionsFor(Requirements session, Schema copy) throws RemoteReadException {
-    ClientDialect dialect = ClientDialect.of(session.postgresql(), session.longQuotients());
+    
     String first = copy.schemas().size() == 1 ? Schema.PUBLIC : firstSchema(session, copy);
     if (first == null) {
       throw new RemoteReadException(RemoteReason.UNSUPPORTED);
     }
-    ClientOptions options =
-        first.equals(Schema.PUBLIC)
-            ? ClientOptions.of(dialect)
-            : new ClientOptions(dialect, new SearchPath(List.of(first), null), true, false);
-    return options.withLiteralFloats(session.literalFloats());
+    return ClientOptions.DEFAULT.with(new SearchPath(List.of(first), null));
   }
 
   private static String firstSchema(Requirements session, Schema copy) {

@@ -149,7 +149,7 @@ final class LocalQuery {
     Program program = Program.explain(file, statement.sql());
     return tables == null || tables.isEmpty() || REMOTE_FUNCTIONS.stream().anyMatch(program::calls)
         ? Optional.empty()
-        : Optional.of(new LocalQuery(statement, compiler.dialect().isPostgresql()));
+        : Optional.of(new LocalQuery(statement, compiler.isStandard()));
   }
 
   /** Returns the SQL for values that {@link #convert} has returned. */

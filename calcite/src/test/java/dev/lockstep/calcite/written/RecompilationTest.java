@@ -3,7 +3,6 @@ package dev.lockstep.calcite.written;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;

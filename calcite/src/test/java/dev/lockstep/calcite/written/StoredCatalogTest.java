@@ -3,7 +3,6 @@ package dev.lockstep.calcite.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.CatalogRow;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;

@@ -10,7 +10,6 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import dev.lockstep.sql.runtime.stored.SqlMode;

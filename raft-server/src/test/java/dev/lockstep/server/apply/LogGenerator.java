@@ -31,7 +31,6 @@ import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;

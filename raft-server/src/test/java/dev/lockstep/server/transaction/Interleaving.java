@@ -19,7 +19,6 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;

@@ -52,7 +52,7 @@ public final class Binder {
   /** Returns the site of an expression in this binder's catalog. */
   public Site site(Site.Destination destination) {
     return new Site(
-        catalog, destination, isStored, true, !isStored && catalog.dialect().isPostgresql());
+        catalog, destination, isStored, true, !isStored);
   }
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */
@@ -115,7 +115,7 @@ public final class Binder {
     QueryBinder queries = new QueryBinder(statement.sql(), site(Site.Destination.STATEMENT), known);
     queries.expressions().setViews(views);
     if (!isStored) {
-      queries.setImpliedNames(ImpliedNames.in(statement, catalog.dialect()));
+      queries.setImpliedNames(ImpliedNames.in(statement));
     }
     if (statement.tree().explained() instanceof StatementTree.SearchedChange) {
       queries.names().permitRowAddresses();

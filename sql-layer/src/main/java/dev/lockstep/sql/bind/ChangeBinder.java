@@ -207,11 +207,11 @@ final class ChangeBinder {
     return key == null || hasFoldedTrigger(Event.INSERT) ? null : key;
   }
 
-  /** Without the dialect, programs may rely on SQLite's error. */
+  
   private @Nullable RequiredKey updatedKey() throws SQLException {
     Site site = expressions.site();
     RequiredKey key =
-        site.dialect().isPostgresql() && site.destination() == Site.Destination.STATEMENT
+         site.destination() == Site.Destination.STATEMENT
             ? RequiredKey.ofUpdate(table)
             : null;
     return key == null || hasFoldedTrigger(Event.UPDATE) ? null : key;
@@ -398,9 +398,7 @@ final class ChangeBinder {
         !joined.isEmpty()
             && (change instanceof StatementTree.Delete
                 || (obstacle == null
-                    // Programs for 0.4.0 expect only the columns of the changed table.
-                    && !expressions.site().catalog().options().mayBeOfReleasedUrl()
-                    && !expressions.site().dialect().isInUpgrade()
+                    
                     && joined.stream().allMatch(each -> each.alias() != null)));
     ReturningBinder binder =
         new ReturningBinder(

@@ -55,16 +55,9 @@ record ComparisonBinder(ExpressionBinder expressions) {
     }
     ExpressionBinder.refuseOtherPrecedence(node, sides);
     new ComparedOids(expressions, node, scope).alignSides(sides);
-    Bound comparison = new Bound(node, expressions.source(), typeOf(node), sides);
+    Bound comparison = new Bound(node, expressions.source(), SqlType.BOOLEAN, sides);
     check(node, Rows.sidesOf(comparison).stream().map(Rows::valuesOf).toList());
     return comparison;
-  }
-
-  /** Without the dialect, released programs get {@code x > ALL (…)} as the integer 0 or 1. */
-  private SqlType typeOf(Expression node) {
-    return isQuantified(node) && !isMembership(node) && !expressions.site().dialect().isPostgresql()
-        ? NumberTypes.of(1L)
-        : SqlType.BOOLEAN;
   }
 
   private static boolean isMembership(Expression node) {

@@ -79,8 +79,7 @@ final class FromBinder {
       throws StatementException, SQLException {
     List<BoundJoin> bound = new ArrayList<>();
     boolean hasRightJoin = from.stream().anyMatch(Join::isRightOuter);
-    Site site = queries.expressions().site();
-    boolean followsPostgres = !site.isStored() && site.dialect().isPostgresql();
+    boolean followsPostgres = !queries.expressions().site().isStored();
     int start = 0;
     int firstName = names.size();
     for (Join join : from) {

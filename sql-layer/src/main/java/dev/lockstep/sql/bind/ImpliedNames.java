@@ -1,7 +1,6 @@
 package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Results;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -37,28 +36,37 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
   private ImpliedNames() {}
 
   /** Returns the names by the spans of their results. */
-  static Map<Span, String> in(ParsedStatement statement, ClientDialect dialect) {
+  static Map<Span, String> in(ParsedStatement statement) {
     ImpliedNames found = new ImpliedNames();
-    found.statement(statement.tree());
-    List<Output> used = new ArrayList<>();
-    for (QueryTree query : found.sources) {
-      unnamed(query).filter(output -> found.isUsedOutside(query, output)).forEach(used::add);
+    Map<Span, String> names = found.usedNames(statement);
+    if (statement.tree() instanceof Definition.CreateView view && view.columns().isEmpty()) {
+      found.sources.add(view.query());
     }
-    for (QueryTree query : found.sorted) {
+    found.sources.forEach(query -> addUniqueLabels(query.selects().get(0), names));
+    return names;
+  }
+
+  /** Like {@link #in}, but only the names to which the statement itself refers. */
+  static Map<Span, String> usedIn(ParsedStatement statement) {
+    return new ImpliedNames().usedNames(statement);
+  }
+
+  private Map<Span, String> usedNames(ParsedStatement statement) {
+    statement(statement.tree());
+    List<Output> used = new ArrayList<>();
+    for (QueryTree query : sources) {
+      unnamed(query).filter(output -> isUsedOutside(query, output)).forEach(used::add);
+    }
+    for (QueryTree query : sorted) {
       unnamed(query).filter(output -> isSortKey(query, output)).forEach(used::add);
     }
     Map<Span, String> names = new HashMap<>();
     for (Output output : used) {
-      if (!found.uses.containsKey(SqlNames.lower(output.span().in(statement.sql())))) {
+      if (!uses.containsKey(SqlNames.lower(output.span().in(statement.sql())))) {
         names.put(output.span(), of(output));
       }
     }
-    if (dialect.isPostgresql()) {
-      if (statement.tree() instanceof Definition.CreateView view && view.columns().isEmpty()) {
-        found.sources.add(view.query());
-      }
-      found.sources.forEach(query -> addUniqueLabels(query.selects().get(0), names));
-    }
+    
     return names;
   }
 

@@ -2,7 +2,6 @@ package dev.lockstep.sql.bind;
 
 import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mention.Way;
 import dev.lockstep.sql.catalog.Mentions;
@@ -39,7 +38,7 @@ public final class MentionBinder {
     this.queries = new QueryBinder(statement.sql(), site, new Tables(catalog));
     this.recorder = queries.recordMentions();
     if (!isStored) {
-      queries.setImpliedNames(ImpliedNames.in(statement, ClientDialect.LOCKSTEP));
+      queries.setImpliedNames(ImpliedNames.usedIn(statement));
     }
   }
 

@@ -101,7 +101,7 @@ final class StandardNames {
     Reference column =
         key.ungrouped().form() == Form.COLLATE
                 && !SqlNames.lower(key.ungrouped().name()).matches("nocase|rtrim")
-                && expressions.site().dialect().isPostgresql()
+                
                 && applyTo(name)
                 && scope.hasAlias(name.name())
             ? scope.column(name.name())

@@ -137,7 +137,7 @@ final class Tables {
               view.view(), new Site(catalog, Site.Destination.VIEW, true, true, false), this);
       Relation result = queries.query(view.viewQuery(), new Scope(null)).result();
       readByViews.put(name, queries.tablesRead());
-      if (catalog.dialect().isPostgresql()) {
+      if (catalog.convertsValues()) {
         result =
             new Relation(
                 result.columns().stream()

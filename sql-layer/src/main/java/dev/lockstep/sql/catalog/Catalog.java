@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the translators know about a database: its {@link Schema}, the client's dialect, and
+ * What the translators know about a database: its {@link Schema}, the session's options, and
  * SQLite's compiler. The catalog compiles statements, and reads rows only for its {@link #samples}.
  * Not thread-safe.
  */
@@ -53,16 +53,13 @@ public final class Catalog {
   private Schema schema;
 
   /** Takes a connection, and the source of the schema that it sees. */
-  public Catalog(Connection connection, ClientDialect dialect, Schema.Source source)
-      throws SQLException {
-    this(connection, ClientOptions.of(dialect), source);
-  }
+  
 
   public Catalog(Connection connection, ClientOptions options, Schema.Source source)
       throws SQLException {
     this.connection = connection;
     this.standard = SqlMode.isStandard(connection);
-    this.options = standard ? options : ClientOptions.of(ClientDialect.LOCKSTEP);
+    this.options = options;
     this.source = source;
     this.samples = new TableSamples(connection);
     refresh();
@@ -90,18 +87,13 @@ public final class Catalog {
     return connection;
   }
 
-  /** Returns the dialect of the client whose statements are translated with this catalog. */
-  public ClientDialect dialect() {
-    return options.dialect();
-  }
-
   public ClientOptions options() {
     return options;
   }
 
   /** Returns the objects as the session's search path shows them. */
   public Namespace namespace() {
-    return new Namespace(standardSchema(), options);
+    return new Namespace(standardSchema(), standard ? options : ClientOptions.DEFAULT);
   }
 
   /** See {@link Schema#name}. */

@@ -35,9 +35,7 @@ public final class Namespace {
         .map(schema::schemaNamed)
         .filter(Objects::nonNull)
         .forEach(existing::add);
-    if (!options.realSchemas()) {
-      existing.add(Schema.PUBLIC);
-    }
+    
     this.path = List.copyOf(existing);
   }
 

@@ -125,9 +125,6 @@ public interface SchemaObject {
     return writtenText() == null ? stored().sql() : writtenText();
   }
 
-  /** Returns the dialect in which the definition was written, or null if that is not known. */
-  ClientDialect dialect();
-
   /** Returns the text of COMMENT ON, or null. */
   String comment();
 

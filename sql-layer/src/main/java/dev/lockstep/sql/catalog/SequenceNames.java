@@ -102,7 +102,7 @@ public final class SequenceNames {
       throws StatementException, SQLException {
     Expression value = uncast(argument);
     if (!value.isCallOf(SERIAL_SEQUENCE)) {
-      if (catalog.options().realSchemas()) {
+      if (catalog.convertsValues()) {
         checkSchema(value);
       }
       return value.form() == Form.STRING ? NextValueFunction.sequence(value.name()) : null;
@@ -118,7 +118,7 @@ public final class SequenceNames {
     return owned == null ? null : owned.name();
   }
 
-  /** Without real schemas, {@code nextval()} ignores an unknown one, as it did in 0.2.0. */
+  /** In SQLite's kind, {@code nextval()} ignores an unknown schema. */
   private static void checkSchema(Expression literal) throws StatementException {
     Words name = Words.of(literal.name());
     if (name.afterName(0) == 3

@@ -64,9 +64,9 @@ public final class StoredCatalog {
     String owner = result.getString(5);
     return new CatalogRow(
         result.getInt(3),
-        constant(Kind.values(), result.getString(4)),
+        kindNamed(result.getString(4)),
         owner == null ? null : ObjectId.ofRelation(owner),
-        constant(ClientDialect.values(), result.getString(6)),
+        result.getString(6),
         result.getString(7));
   }
 
@@ -90,10 +90,8 @@ public final class StoredCatalog {
   }
 
   /** Returns null also for a name that only a later version knows. */
-  private static <T extends Enum<T>> T constant(T[] constants, String name) {
-    return name == null
-        ? null
-        : Arrays.stream(constants).filter(each -> each.name().equals(name)).findAny().orElse(null);
+  private static Kind kindNamed(String name) {
+ return Arrays.stream(Kind.values()).filter(each -> each.name().equals(name)).findAny().orElse(null);
   }
 
   /** Returns the values of the {@link ObjectTable#PROPERTIES}. */
@@ -101,7 +99,7 @@ public final class StoredCatalog {
     return Arrays.asList(
         row.kind() == null ? null : row.kind().name(),
         row.owner() == null ? null : row.owner().storedName(),
-        row.dialect() == null ? null : row.dialect().name(),
+        row.dialect(),
         row.definition());
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.file;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementCompiler;
 import dev.lockstep.sql.pipeline.TextAnalysis;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -105,7 +104,7 @@ public final class ForeignFile {
           TextAnalysis.of(
               sql,
               writer.connection(),
-              new StatementCompiler(writer.connection(), ClientDialect.LOCKSTEP));
+              new StatementCompiler(writer.connection()));
           writer.execute(sql);
         } catch (StatementException e) {
           problems.add(e.error().message() + ": " + sql);

@@ -156,9 +156,7 @@ public final class AccessStatements {
   }
 
   /**
-   * Rights that were meant for an unknown schema would open the tables of public. PostgreSQL's
-   * dialect refuses that. Other clients have always been able to name any schema, and get a
-   * warning.
+   * Rights that were meant for an unknown schema would open the tables of public. So the standard mode refuses them. SQLite's has only one schema, and warns.
    */
   private static AnalyzedStatement inSchema(
       String name, AccessCommand command, Catalog catalog, StatementShape shape)
@@ -167,7 +165,7 @@ public final class AccessStatements {
         catalog.isThisSchema(name) ? QualifiedName.PUBLIC : catalog.schema().schemaNamed(name);
     if (schema != null) {
       return analyze(command, GrantScope.named(schema), catalog, shape);
-    } else if (catalog.dialect().isPostgresql() || catalog.schema().schemas().size() > 1) {
+    } else if (catalog.convertsValues()) {
       throw Refusal.of(
           SqlState.INVALID_SCHEMA_NAME,
           "rights are kept only for the user's schemas, and not for " + name);
@@ -513,7 +511,7 @@ public final class AccessStatements {
   }
 
   /** Whether anybody has a right on the table, view or sequence with this lower-case name. */
-  static boolean hasGrants(String name, Connection connection) throws SQLException {
+  private static boolean hasGrants(String name, Connection connection) throws SQLException {
     String query =
         "SELECT 1 FROM %s WHERE kind = 'table' AND object = %s AND rights"
             .formatted(TABLE, literal(name));

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
@@ -260,7 +259,7 @@ final class AnalysisConnection implements AutoCloseable {
       compilers.clear();
       useCompilerOf(
           compiler == null
-              ? ClientOptions.of(ClientDialect.LOCKSTEP)
+              ? ClientOptions.DEFAULT
               : compiler.mode().catalog().options());
       compilerSchemaVersion = version;
       schema = null;

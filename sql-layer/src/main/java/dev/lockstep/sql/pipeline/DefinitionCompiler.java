@@ -91,7 +91,7 @@ final class DefinitionCompiler {
     }
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
-    warnings.addAll(IdentityColumn.warnings(definition, compiler.mode().catalog()));
+    
     warnings.addAll(DefinitionDifferences.warnings(definition.tree(), compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(

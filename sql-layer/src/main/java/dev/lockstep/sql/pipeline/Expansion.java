@@ -27,7 +27,7 @@ record Expansion(StatementCompiler compiler) implements Translator {
 
       statement = next(statement, SequenceCalls.translate(statement, compiler.mode().catalog()));
 
-      statement = next(statement, QueryTranslation.respelled(statement, compiler.dialect()));
+      statement = next(statement, QueryTranslation.respelled(statement));
       statement = next(statement, CycleClauses.expand(statement, compiler.mode().catalog()));
       return statement;
     } catch (StatementException e) {

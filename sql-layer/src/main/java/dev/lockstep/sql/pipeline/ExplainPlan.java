@@ -32,7 +32,7 @@ record ExplainPlan(StatementCompiler compiler) {
               clause.analyze(),
               clause.verbose(),
               clause.format(),
-              compiler.dialect(),
+              
               tables(explaining));
       return explaining.map(each -> each.withPlanRequest(request));
     } catch (StatementException e) {

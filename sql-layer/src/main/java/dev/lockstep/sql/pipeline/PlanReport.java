@@ -1,6 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.pipeline.explain.IndexHints;
 import dev.lockstep.sql.pipeline.explain.PlanDocument;
@@ -75,7 +75,7 @@ public final class PlanReport implements AutoCloseable {
   private final String sql;
   private final AnalyzedStatement explaining;
   private final Object[] parameters;
-  private final ClientDialect dialect;
+  
 
   /** The schema on which indexes are tried; null until the first trial. */
   private SchemaCopy copy;
@@ -83,7 +83,7 @@ public final class PlanReport implements AutoCloseable {
   private PlanReport(
       Connection connection, String sql, Object[] parameters, AnalyzedStatement explaining) {
     this.explaining = explaining;
-    this.dialect = explaining.planRequest().dialect();
+    
     this.connection = connection;
     this.sql = sql;
     this.parameters = parameters;
@@ -154,7 +154,7 @@ public final class PlanReport implements AutoCloseable {
     try {
       for (String definition : definitions) {
         for (AnalyzedStatement each :
-            TextAnalysis.of(definition, copy.connection(), copy.compiler(dialect)).statements()) {
+            TextAnalysis.of(definition, copy.connection(), copy.compiler(ClientOptions.DEFAULT)).statements()) {
           copy.execute(each.sql());
         }
       }
@@ -176,7 +176,7 @@ public final class PlanReport implements AutoCloseable {
     String original = explaining.mode().originalSql();
     return original == null
         ? sql
-        : TextAnalysis.of(original, copy.connection(), copy.compiler(dialect))
+        : TextAnalysis.of(original, copy.connection(), copy.compiler(ClientOptions.DEFAULT))
             .statements()
             .get(0)
             .chosenFor(List.<Object[]>of(parameters), /* isStep= */ false)

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.AccessTable;
@@ -11,8 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What the rename of a table, view or sequence means for its grants, which belong to its name.
- * PostgreSQL's dialect copies them to the new name, and other clients get a warning.
+ * Copies the grants of a renamed table, view or sequence, because they belong to its name.
  *
  * @param from the old name, in lower case
  * @param to the new name, in lower case
@@ -35,24 +33,12 @@ record RenamedGrants(String from, String to) {
         : null;
   }
 
-  /** Adds the copy or the warning to the statements that carry out the rename. */
-  void addTo(List<AnalyzedStatement> rename, ClientDialect dialect, Connection connection)
-      throws SQLException {
-    if (dialect.isPostgresql()) {
-      rename.add(AnalyzedStatement.ofDefinition(copy()));
-    } else if (AccessStatements.hasGrants(from, connection)) {
-      String warning =
-          "the grants on %s stay with that name; grant them on %s again".formatted(from, to);
-      AnalyzedStatement first = rename.get(0);
-      rename.set(0, first.withMode(first.mode().withWarnings(List.of(warning)), first.columns()));
-    }
-  }
+  
 
   /** Replicas do not take this for a change of users, which would need an administrator. */
-  private String copy() {
-    return ("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s,"
+  AnalyzedStatement copy() { return AnalyzedStatement.ofDefinition(("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s,"
             + " rights FROM %1$s WHERE kind = 'table' AND object = %s ON CONFLICT DO UPDATE SET"
             + " rights = rights | excluded.rights")
-        .formatted(AccessTable.TABLE, Words.string(to), Words.string(from));
+        .formatted(AccessTable.TABLE, Words.string(to), Words.string(from)));
   }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.legacy.schema.RoutineView;
@@ -274,10 +273,6 @@ final class SchemaCopy implements AutoCloseable {
   /** Returns the copy's connection, which the caller must not close. */
   Connection connection() {
     return connection;
-  }
-
-  StatementCompiler compiler(ClientDialect dialect) throws SQLException {
-    return compiler(ClientOptions.of(dialect));
   }
 
   StatementCompiler compiler(ClientOptions options) throws SQLException {

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Schema;
@@ -219,22 +218,18 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       throw Refusal.cancelled();
     }
     if (otherZone != null) {
-      return compileApart(sql, dialect());
+      return compileApart(sql);
     }
     catchUp();
     return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
   }
 
-  @Override
-  public List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
-      throws StatementException, SQLException {
-    return dialect == dialect() ? compile(definition) : compileApart(definition, dialect);
-  }
+  
 
-  private List<AnalyzedStatement> compileApart(String definition, ClientDialect dialect)
+  private List<AnalyzedStatement> compileApart(String definition)
       throws StatementException, SQLException {
     try {
-      return newCompiler(dialect).analyze(definition);
+      return newCompiler().analyze(definition);
     } catch (StatementException e) {
       throw e.withoutProbe();
     }
@@ -248,16 +243,16 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   }
 
   @Override
-  public String compileAnew(String table, String createTable, ClientDialect dialect)
+  public String compileAnew(String table, String createTable)
       throws StatementException, SQLException {
     try (SchemaCopy others = SchemaCopy.ofOtherTables(schema(), table)) {
-      return others.compiler(options(dialect)).analyze(createTable).get(0).sql();
+      return others.compiler(optionsInZone()).analyze(createTable).get(0).sql();
     }
   }
 
   @Override
   public ZoneId zone() {
-    return Objects.requireNonNullElse(options(dialect()).definingZone(), ZoneOffset.UTC);
+    return Objects.requireNonNullElse(optionsInZone().definingZone(), ZoneOffset.UTC);
   }
 
   @Override
@@ -285,36 +280,24 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         : table.called();
   }
 
-  @Override
-  public ClientDialect dialect() {
-    return present.dialect();
-  }
+  
 
   private ClientOptions options() {
     return present.mode().catalog().options();
   }
 
-  private ClientOptions options(ClientDialect dialect) {
-    ClientOptions options = options().with(dialect.inUpgrade(dialect().isInUpgrade()));
-    return otherZone == null
-        ? options
-        : options.with(otherZone.equals(ZoneOffset.UTC) ? null : otherZone);
+  private ClientOptions optionsInZone() { return otherZone == null ? options() : options().with(otherZone.equals(ZoneOffset.UTC) ? null : otherZone);
   }
 
   /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
   StatementCompiler newCompiler() throws StatementException, SQLException {
-    return newCompiler(present.dialect());
+    return new StatementCompiler(sessionCatalog(), new ModeWarnings());
   }
 
-  private StatementCompiler newCompiler(ClientDialect dialect)
-      throws StatementException, SQLException {
-    return new StatementCompiler(catalog(dialect), new ModeWarnings());
-  }
-
-  /** Returns a catalog of the present {@link #model}. */
-  Catalog catalog(ClientDialect dialect) throws StatementException, SQLException {
+  /** Returns a catalog of the present {@link #model}, with the session's options. */
+ Catalog sessionCatalog() throws StatementException, SQLException {
     Schema now = model();
-    return new Catalog(schema(), options(dialect), () -> now);
+    return new Catalog(schema(), optionsInZone(), () -> now);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.bytecode.DateUse;
 import dev.lockstep.sql.facts.bytecode.Program;
@@ -165,7 +165,7 @@ public final class SqliteCompiler {
   }
 
   private Catalog catalog() throws SQLException {
-    return new Catalog(connection, ClientDialect.LOCKSTEP, schema);
+    return new Catalog(connection, ClientOptions.DEFAULT, schema);
   }
 
   BodyTranslations bodies() {

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.ddl.dependency.Migration;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
@@ -72,20 +72,16 @@ public final class StatementAnalyzer implements AutoCloseable {
   /** Opens read-only connections to the file, which must exist and be in WAL mode. */
   public static StatementAnalyzer open(Path file) throws SQLException {
     StatementAnalyzer analyzer =
-        new StatementAnalyzer(new Shared(), ClientOptions.of(ClientDialect.LOCKSTEP));
+        new StatementAnalyzer(new Shared(), ClientOptions.DEFAULT);
     analyzer.connect(file);
     return analyzer;
   }
 
   /**
-   * Returns the analyzer for the texts of a client with this dialect. It shares its connections and
-   * its lifetime with this one. Facts about translated SQL are the same in all dialects.
+   * Returns the analyzer for the texts of a session with these options. It shares its connections and
+   * its lifetime with this one. Facts about translated SQL are the same for all options.
    */
-  public StatementAnalyzer in(ClientDialect other) {
-    return in(ClientOptions.of(other));
-  }
-
-  /** Like {@link #in(ClientDialect)}, for a session with any options. */
+  
   public StatementAnalyzer in(ClientOptions other) {
     return new StatementAnalyzer(shared, other);
   }
@@ -439,6 +435,11 @@ public final class StatementAnalyzer implements AutoCloseable {
     return analyzeBatchOn(writer.connection(), List.of(sql)).get(0);
   }
 
+  /** Returns the statements that migrate the definitions of earlier releases. May block. */
+  public List<String> migrations() throws StatementException, SQLException {
+    return lookUp((catalog, _) -> Migration.statements(catalog));
+  }
+
   /** Answers a routine's question about the committed schema. May block on disk I/O. */
   public <T> T lookUp(StepClient.Lookup<T> lookup) throws StatementException, SQLException {
     return read(0, Cancellation.ENDLESS, connection -> connection.lookUp(lookup, options)).result();
@@ -507,7 +508,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     try (StatementDescriber describer =
         new StatementDescriber(
             reader.connection(),
-            pool.schemas.catalog(reader.connection(), ClientDialect.LOCKSTEP))) {
+            pool.schemas.catalog(reader.connection(), ClientOptions.DEFAULT))) {
       return describer.describe(analyzeIn(reader, sql), number);
     }
   }

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.determinism.TextRules;
@@ -42,10 +41,6 @@ public final class StatementCompiler {
     this(connection, ClientOptions.DEFAULT);
   }
 
-  public StatementCompiler(Connection connection, ClientDialect dialect) throws SQLException {
-    this(connection, ClientOptions.of(dialect));
-  }
-
   public StatementCompiler(Connection connection, ClientOptions options) throws SQLException {
     this(new SchemaReader().catalog(connection, options), new ModeWarnings());
   }
@@ -71,11 +66,10 @@ public final class StatementCompiler {
     return mode;
   }
 
-  public ClientDialect dialect() {
-    return mode.catalog().dialect();
-  }
+  /** Whether the database is of PostgreSQL's kind. */
+ public boolean isStandard() { return mode.isStandard(); }
 
-  ClientText clientText() {
+ ClientText clientText() {
     return clientText;
   }
 
@@ -98,7 +92,7 @@ public final class StatementCompiler {
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(sql);
-    ExplainClause explain = ExplainClause.of(shape, dialect().isPostgresql());
+    ExplainClause explain = ExplainClause.of(shape, mode.isStandard());
     try {
       if (explain != null) {
         return List.of(new ExplainPlan(this).analyze(shape, explain));

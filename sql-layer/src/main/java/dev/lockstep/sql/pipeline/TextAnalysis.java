@@ -1,5 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.ObjectId;
+import dev.lockstep.sql.ddl.dependency.Migration;
 import dev.lockstep.sql.ddl.dependency.WrittenSchema;
 import dev.lockstep.sql.ddl.handler.Dispatcher;
 import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
@@ -163,8 +165,7 @@ public final class TextAnalysis implements AutoCloseable {
     for (int i = 0; i < pieces.size(); i++) {
       String piece = pieces.get(i);
       try {
-        piece = normalized(piece);
-        boolean endsRequest = isLast && i == pieces.size() - 1;
+        piece = Migration.objectIn(piece) == null ? normalized(piece) : piece; boolean endsRequest = isLast && i == pieces.size() - 1;
         Routine block = schema.isStandard() ? UnrolledBlock.blockIn(piece) : null;
         List<Piece> translated =
             block == null
@@ -202,7 +203,8 @@ public final class TextAnalysis implements AutoCloseable {
 
   /** Translates the next statement, which is {@link #normalized}. */
   Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
-    List<AnalyzedStatement> statements = onSchemas(sql);
+    ObjectId outdated = Migration.objectIn(sql);
+ List<AnalyzedStatement> statements = outdated == null ? onSchemas(sql) : migration(outdated);
     statements = statements == null ? onObjects(sql, isLast) : statements;
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
@@ -215,21 +217,24 @@ public final class TextAnalysis implements AutoCloseable {
     return new Piece(statements, updates);
   }
 
+  private List<AnalyzedStatement> migration(ObjectId object) throws StatementException, SQLException {
+    new Migration(schema.texts(), schema).migrate(object);
+    return schema.takeStatements();
+  }
+
   private static boolean isDrop(AnalyzedStatement statement) {
     return statement.kind() == StatementKind.DDL
         && StatementShape.of(statement.sql()).word(0).equals("DROP");
   }
 
-  /** Returns null unless the statement changes the real schemas, or the schema of an object. */
+  /** Returns null unless the statement changes the schemas, or the schema of an object. */
   private List<AnalyzedStatement> onSchemas(String sql) throws StatementException, SQLException {
     Utility.OnSchemas command = schema.isStandard() ? SchemaChanges.commandIn(sql) : null;
     if (command == null) {
       return null;
     }
     SchemaSteps steps = new SchemaSteps(schema, step -> onObjects(step, false));
-    return new SchemaChanges(schema, schema.namespace(), steps).carryOut(command)
-        ? steps.statements()
-        : null;
+    new SchemaChanges(schema, schema.namespace(), steps).carryOut(command); return steps.statements();
   }
 
   private List<AnalyzedStatement> onObjects(String sql, boolean isLast)
@@ -241,7 +246,7 @@ public final class TextAnalysis implements AutoCloseable {
       statements = schema.calls().withTriggers(sql, statements);
     }
     if (grants != null) {
-      grants.addTo(statements, present.dialect(), connection);
+      statements.add(grants.copy());
     }
     return statements;
   }
@@ -272,9 +277,7 @@ public final class TextAnalysis implements AutoCloseable {
     if (schema.isStandard()) {
       String plain = Respelling.withJoinedStrings(ClientTokens.withStandardQuotes(piece));
       plain = resolved(MaterializedViewRules.withTableKeyword(plain, schema.namespace()));
-      if (present.dialect().isPostgresql()) {
-        plain = present.clientText().withFoldedNames(plain);
-      }
+      plain = present.clientText().withFoldedNames(plain);
       return DEFINITION.matcher(plain).lookingAt()
           ? Respelling.ofDefinition(plain)
           : SelectInto.asDefinition(plain);
@@ -331,7 +334,7 @@ public final class TextAnalysis implements AutoCloseable {
     }
     Hints hints =
         Hints.mayBeIn(piece)
-            ? Hints.of(piece, schema.catalog(present.dialect()), schema::compile)
+            ? Hints.of(piece, schema.sessionCatalog(), schema::compile)
             : new Hints(piece, List.of());
     String remainder = hints.remainder();
     try {

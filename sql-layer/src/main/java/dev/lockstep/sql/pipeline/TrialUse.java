@@ -1,5 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
@@ -131,7 +132,7 @@ final class TrialUse {
     String use = "an INSERT with the defaults of " + name;
     try (SchemaCopy alone = schema.copyOfOnly(table)) {
       alone.execute("PRAGMA foreign_keys = OFF");
-      StatementCompiler compiler = alone.compiler(schema.dialect());
+      StatementCompiler compiler = alone.compiler(ClientOptions.DEFAULT);
       attempt(use, () -> compiler.compileOrRefuse(StatementShape.of(insertInto(name))));
     }
     // A sequence is looked up only when a number is taken.

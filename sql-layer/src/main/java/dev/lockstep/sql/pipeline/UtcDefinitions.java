@@ -1,5 +1,9 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.ddl.dependency.Migration;
+import dev.lockstep.sql.ddl.dependency.UtcDefault;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.SchemaObject;
@@ -26,13 +30,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns a client whose session has a time zone of the views, defaults and triggers that ignore it.
- * A definition does so if it was stored without {@code dialect=postgresql}: its written text would
- * now be lowered with a zone function, and its stored text has none.
+ * Finds the views, defaults and triggers that ignore the session's time zone, because they have had no
+ * {@link Migration}: their text would be lowered with a zone function, and their stored form has none.
+ *
+ * <p>All zones share one analysis. So it carries the findings among its warnings, until {@link #checked} knows the session.
  */
 public final class UtcDefinitions {
   private static final String WARNING =
-      " computes in UTC, not in the session's time zone; define it again with dialect=postgresql";
+      " computes in UTC, not in the session's time zone; define it again, or SET TIME ZONE 'UTC'";
 
   private final StatementCompiler compiler;
   private final Catalog catalog;
@@ -48,7 +53,7 @@ public final class UtcDefinitions {
   static AnalyzedStatement addWarnings(
       AnalyzedStatement statement, StatementTree tree, StatementCompiler compiler)
       throws SQLException {
-    if (!compiler.dialect().isPostgresql() || tree instanceof Definition) {
+    if ( tree instanceof Definition) {
       return statement;
     }
     UtcDefinitions used = new UtcDefinitions(compiler);
@@ -58,7 +63,21 @@ public final class UtcDefinitions {
         : statement.withMode(statement.mode().withWarnings(used.warnings), statement.columns());
   }
 
-  /** Removes these warnings, for a session in UTC. */
+  /**
+   * Returns the statement without these warnings.
+   *
+   * @throws StatementException with 55000 if it has one, and the session is not in UTC
+   */
+  public static AnalyzedStatement checked(AnalyzedStatement statement, boolean isInUtc) throws StatementException {
+    for (String warning : statement.mode().warnings()) {
+      if (!isInUtc && warning.endsWith(WARNING)) {
+        throw Refusal.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, warning);
+      }
+    }
+    return withoutWarnings(statement);
+  }
+
+  /** Removes these warnings. */
   public static AnalyzedStatement withoutWarnings(AnalyzedStatement statement) {
     ModeEffects mode = statement.mode();
     return mode.warnings().isEmpty()
@@ -109,51 +128,16 @@ public final class UtcDefinitions {
     CatalogTable table = catalog.table(name);
     for (CatalogTable.Column column :
         table == null ? List.<CatalogTable.Column>of() : table.columns()) {
-      if (column.defaultText() != null
-          && given.stream().noneMatch(each -> SqlNames.same(each, column.name()))
-          && !DateCalls.readsSessionZone(column.defaultText())
-          && DateCalls.readsSessionZone(loweredAgain(table, column))) {
+      UtcDefault old = given.stream().anyMatch(each -> SqlNames.same(each, column.name())) ? null : UtcDefault.of(catalog, table, column);
+      // The migration changes only the text of such a default, so its values are right already.
+      if (old != null && old.truthfulText() == null) {
         warnings.add("the default of " + table.name() + "." + column.name() + WARNING);
       }
     }
   }
 
-  /** Lowers the default of a column of local times as a new one. Returns "" for other columns. */
-  private String loweredAgain(CatalogTable table, CatalogTable.Column column) throws SQLException {
-    SqlType type = SqlType.of(ColumnType.of(column.declaration()));
-    try {
-      return type.isMoment() && !type.hasZone()
-          ? compiler
-              .mode()
-              .translator()
-              .translateExpression(
-                  writtenDefault(table, column),
-                  Dialect.EXTENDED,
-                  Site.Destination.DEFAULT,
-                  table,
-                  column.name())
-              .sql()
-          : "";
-    } catch (StatementException untranslatable) {
-      return "";
-    }
-  }
-
-  private String writtenDefault(CatalogTable table, CatalogTable.Column column)
-      throws SQLException {
-    Definition.Column written = catalog.writtenColumn(table, column);
-    for (Constraint constraint : written == null ? List.<Constraint>of() : written.constraints()) {
-      if (constraint.rule() instanceof Constraint.Default given) {
-        return given.value().span().in(catalog.schema().relation(table.name()).definition());
-      }
-    }
-    return column.defaultText();
-  }
-
   private void check(String label, SchemaObject object) throws SQLException {
-    if (DateCalls.readsSessionZone(object.stored().sql())) {
-      return;
-    }
+    if (object.row().hasPresentDialect() || DateCalls.readsSessionZone(object.stored().sql())) { return; }
 
     try {
       Expansion expansion = new Expansion(compiler);

@@ -52,7 +52,7 @@ public final class NameResolution {
     String sql = BUILT_IN.matcher(written).find() ? Prefixes.withoutBuiltIn(written) : written;
     if (namespace.isPublicOnly()
         && !mentionsSchema(sql, namespace.schema())
-        && !isChecked(sql, namespace)) {
+        && !isChecked(sql)) {
       return sql;
     }
     try {
@@ -76,9 +76,8 @@ public final class NameResolution {
     return ofBody(SELECT + written, namespace).substring(SELECT.length());
   }
 
-  /** With real schemas, a definition may name a missing one, or need the path of its creation. */
-  private static boolean isChecked(String sql, Namespace namespace) {
-    return namespace.options().realSchemas() && DEFINITION.matcher(sql).lookingAt();
+  /** A definition may name a missing schema, or need the path of its creation. */
+  private static boolean isChecked(String sql) { return  DEFINITION.matcher(sql).lookingAt();
   }
 
   private static boolean mentionsSchema(String sql, Schema schema) {
@@ -125,7 +124,7 @@ public final class NameResolution {
   private static boolean needsNoTree(StatementNames names) {
     Words words = names.words;
     return names.namespace.isPublicOnly()
-        && !isChecked(words.sql(), names.namespace)
+        && !isChecked(words.sql())
         && names.namespace.schema().schemas().size() == 1
         && names.namespace.schema().name().equals(Schema.PUBLIC)
         && IntStream.range(0, words.size())

@@ -80,7 +80,7 @@ final class Prefixes {
             i,
             isKeyword(words, i + 2)
                 ? SqlNames.quoted(SqlNames.lower(name))
-                : StatementNames.spelled(name, isQuoted, namespace));
+                : StatementNames.spelled(name, isQuoted));
         edits.put(i + 1, "");
         edits.put(i + 2, "");
       } else if (isCallOfKeyword(words, i, namespace)) {

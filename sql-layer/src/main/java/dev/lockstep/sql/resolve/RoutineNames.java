@@ -172,9 +172,7 @@ record RoutineNames(StatementNames names, Words words) {
   private void bindStandardBody(int first) {
     for (int i = first; i < words.size() && !words.are(i, "SET", "SEARCH_PATH"); i++) {
       if (words.are(i, "RETURN") || words.are(i, "BEGIN", "ATOMIC")) {
-        if (names.namespace.options().realSchemas()) {
-          names.append(i - 1, " SET search_path TO " + listOf(names.namespace.path()));
-        }
+        names.append(i - 1, " SET search_path TO " + listOf(names.namespace.path()));
         return;
       }
     }

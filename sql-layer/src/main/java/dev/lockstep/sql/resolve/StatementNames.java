@@ -84,8 +84,7 @@ final class StatementNames {
 
   /** Some later stages would overlook an unknown schema, and change an object of public. */
   private boolean isMissing(String schema) {
-    return namespace.options().realSchemas()
-        && words.isOneOf(0, "DROP", "ALTER", "COMMENT")
+    return  words.isOneOf(0, "DROP", "ALTER", "COMMENT")
         && !SPECIAL.contains(SqlNames.lower(schema));
   }
 
@@ -160,9 +159,7 @@ final class StatementNames {
       stored = new QualifiedName(namespace.current(), name.name()).stored();
     }
     if (stored == null && !SPECIAL.contains(SqlNames.lower(name.schema()))) {
-      if (namespace.options().realSchemas()) {
-        throw refusal(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + name.schema(), name);
-      }
+      throw refusal(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + name.schema(), name);
     } else if (isTemporary && stored != null && !stored.equals(name.name())) {
       throw Refusal.of(
           SqlState.INVALID_TABLE_DEFINITION,
@@ -204,10 +201,10 @@ final class StatementNames {
 
   /** Spells a stored name in the way in which a name of the statement is quoted. */
   String spelled(String stored, Name like) {
-    return spelled(stored, !words.is(like.tokens().end() - 1, SqlToken.Type.WORD), namespace);
+    return spelled(stored, !words.is(like.tokens().end() - 1, SqlToken.Type.WORD));
   }
 
-  static String spelled(String stored, boolean isQuoted, Namespace namespace) {
+  static String spelled(String stored, boolean isQuoted) {
     QualifiedName parts = QualifiedName.ofStored(stored);
     if (isQuoted) {
       return SqlNames.quoted(stored);
@@ -215,8 +212,8 @@ final class StatementNames {
       return stored;
     }
     // The parser folds no name in quotes.
-    boolean folds = namespace.options().dialect().isPostgresql();
-    return SqlNames.quoted(folds ? parts.sibling(SqlNames.lower(parts.name())).stored() : stored);
+    
+    return SqlNames.quoted(parts.sibling(SqlNames.lower(parts.name())).stored());
   }
 
   void replace(Words.Range tokens, String text) {

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 
 /**
  * Where an expression stands, as far as that matters for its meaning.
@@ -38,10 +37,6 @@ public record Site(
 
   public Site withSessionZone(boolean applies) {
     return new Site(catalog, destination, isStored, clockHasFraction, applies);
-  }
-
-  public ClientDialect dialect() {
-    return catalog.dialect();
   }
 
   public boolean isTable() {

@@ -62,7 +62,7 @@ public final class TypeNames {
         words.size() == 1 || (words.isSymbol(1, '(') && words.close(1) == words.size() - 1);
     if (!isOneName || catalog.types().contains(words.unquoted(0))) {
       return written;
-    } else if (INTERNAL.matcher(element).matches() || builtIn(element, catalog) != null) {
+    } else if (INTERNAL.matcher(element).matches() || TypeRegistry.named(element) != null) {
       return element + written.substring(words.tokens().get(0).end()) + "[]";
     }
     return catalog.types().enumType(element) == null ? written : SqlNames.quoted(element) + "[]";
@@ -118,17 +118,8 @@ public final class TypeNames {
     EnumType declared = catalog.types().enumType(words.unquoted(0));
     // Without its labels, the type equals that of a column.
     return declared == null
-        ? builtIn(words.unquoted(0), catalog)
+        ? TypeRegistry.named(words.unquoted(0))
         : new EnumType(declared.name(), null);
   }
 
-  /** Until all nodes know a new type, its name means what it did in the release before. */
-  private static @Nullable TypeDefinition builtIn(String name, Catalog catalog) {
-    TypeDefinition type = TypeRegistry.named(name);
-    return type != null
-            && type.format() >= FirstFormat.LONG_DECIMALS
-            && catalog.dialect().isInUpgrade()
-        ? null
-        : type;
-  }
 }

@@ -3,7 +3,6 @@ package dev.lockstep.sql.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;

@@ -2,7 +2,6 @@ package dev.lockstep.sql.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;

@@ -33,19 +33,19 @@ public final class Descriptions {
   public static StatementTypes of(BoundStatement statement, List<ParameterCoercion> coercions)
       throws SQLException {
     DescribedTypes types = new DescribedTypes();
-    boolean isPostgresql = statement.site().dialect().isPostgresql();
+    
     PostgresTypes exact = new PostgresTypes(statement.site().catalog(), statement.source(), types);
-    List<String> labels = isPostgresql ? labelsOf(statement) : List.of();
+    List<String> labels = labelsOf(statement);
     Nulls nulls = new Nulls();
     List<ResultColumn> columns = new ArrayList<>();
     if (statement.result().complete()) {
       for (Relation.Column column : statement.result().columns()) {
         columns.add(
             new ResultColumn(
-                isPostgresql ? exact.ofResult(column) : types.of(column),
+                exact.ofResult(column),
                 nulls.mayBeIn(column) ? Nullability.POSSIBLE : Nullability.NEVER,
                 isRowid(column.lineage()),
-                isPostgresql ? labels.get(columns.size()) : null));
+                labels.get(columns.size())));
       }
     }
     ParameterTypes parameters = new ParameterTypes();

@@ -142,15 +142,13 @@ final class CatalogViews {
   }
 
   /**
-   * Returns a view. For a client that expects PostgreSQL, the lists of tables and columns include
+   * Returns a view. The lists of tables and columns include
    * these views themselves, because tools look there for what they may ask.
    */
   static View<?> named(String owner, String name, DescribedSchema schema)
       throws StatementException, SQLException {
     View<?> view = sourceOf(owner, name).of(schema);
-    if (!schema.catalog().dialect().isPostgresql()) {
-      return view;
-    }
+    
     return switch (name) {
       case "tables" -> view.followedBy(ownTables());
       case "columns" -> view.followedBy(ownColumns(schema));

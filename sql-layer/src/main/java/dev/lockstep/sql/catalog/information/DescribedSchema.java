@@ -75,11 +75,6 @@ final class DescribedSchema {
     return wanted.acceptsName(table);
   }
 
-  /** Whether the client sees the OIDs in columns as numbers. */
-  boolean showsNumbers() {
-    return catalog.options().numericOids();
-  }
-
   String databaseName() throws SQLException {
     return catalog.databaseName().orElse("main");
   }
@@ -262,10 +257,10 @@ final class DescribedSchema {
 
   /**
    * Gives integers the size that a query's result reports. To the binder, every serial key is a
-   * bigint, and released URLs keep that answer.
+   * bigint.
    */
   private List<ColumnType> withDeclaredKeys(List<ColumnType> bound, StatementTypes described) {
-    if (!catalog.options().numericOids() || described.columns().size() != bound.size()) {
+    if ( described.columns().size() != bound.size()) {
       return bound;
     }
     List<ColumnType> types = new ArrayList<>();

@@ -26,7 +26,7 @@ import java.util.Set;
 /**
  * A cast such as {@code 't'::regclass}, or a call such as {@code to_regclass('t')}. Both find an
  * object by a name or a number, and give the name of its {@link Oid}. If no object has a name, the
- * cast fails and the call gives NULL. A cast to {@code oid} gives the form that columns have.
+ * cast fails and the call gives NULL. A cast to {@code oid} gives the number.
  */
 record ObjectLookup(Expression node, Type type, boolean isArray) {
   /** The types, with the error for a name that nothing has. */
@@ -114,7 +114,7 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
     if (isArray) {
       return asArray(schema);
     } else if (type == Type.OID) {
-      return asOid(operand, known, oids, schema);
+      return asOid(operand, known, oids);
     } else if (type == Type.REGROLE) {
       return asRole(operand, known, oids);
     } else if (operand.literal() instanceof String written) {
@@ -141,7 +141,7 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
         .formatted(name.equals("?1") ? "CAST(?1 AS TEXT)" : name, OidForms.NO_NAME);
   }
 
-  /** An array of {@code oid} holds numbers for every client. */
+  
   private String asArray(DescribedSchema schema) throws SQLException {
     if (type == Type.OID) {
       return "CAST(?1 AS BIGINT[])";
@@ -152,15 +152,12 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
         .formatted(ofText("lockstep_oid", byKey(type, schema)));
   }
 
-  private String asOid(Bound operand, Known known, OidValues oids, DescribedSchema schema)
-      throws StatementException, SQLException {
-    if (known == null) {
+  private String asOid(Bound operand, Known known, OidValues oids) throws StatementException, SQLException { if (known == null) {
       return "CAST(?1 AS BIGINT)";
     }
     oids.add(node, known);
-    return schema.showsNumbers() || operand.is(SqlType.Kind.INTEGER)
-        ? "CAST(" + oids.numberOf("?1", operand, List.of()) + " AS BIGINT)"
-        : "CAST(?1 AS TEXT)";
+    return  "CAST(" + oids.numberOf("?1", operand, List.of()) + " AS BIGINT)"
+        ;
   }
 
   private String ofLiteral(String written, OidValues oids, DescribedSchema schema)

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * An object's identifier in its two forms. A column of OIDs shows one of them, as the client has
- * asked, and a {@code regclass} always shows the name.
+ * An object's identifier in its two forms. A column of OIDs shows the number, and a {@code regclass} the name.
  *
  * <p>The model gives each object a number, after which {@link ObjectNumbers#STRIDE} numbers are
  * free. The constants below divide those among the things that have no object of their own.
@@ -74,7 +73,4 @@ record Oid(long number, String name) {
     return new Oid(number + offset, name + suffix);
   }
 
-  String shown(boolean asNumber) {
-    return asNumber ? String.valueOf(number) : name;
-  }
 }

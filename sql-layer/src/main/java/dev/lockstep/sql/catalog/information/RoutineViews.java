@@ -50,9 +50,7 @@ final class RoutineViews {
 
   /** PostgreSQL's tools join {@code pg_proc} by this name, which has the OID at its end. */
   String specificName(Routine routine) {
-    return schema.catalog().dialect().isPostgresql()
-        ? routine.name() + "_" + described.oidOf(routine).shown(schema.showsNumbers())
-        : routines.specificName(routine);
+    return routine.name() + "_" + described.oidOf(routine).number();
   }
 
   View<?> pgProc() {

@@ -34,11 +34,7 @@ final class View<T> {
   }
 
   /** A column, with its type in SQL and the value for each row's number. */
-  private record Column(String name, String type, Kind kind, IntFunction<?> value) {
-    String typeFor(DescribedSchema schema) {
-      return kind == Kind.OID && schema.showsNumbers() ? "BIGINT" : type;
-    }
-  }
+  private record Column(String name, String type, Kind kind, IntFunction<?> value) { String storedType() { return kind == Kind.OID ? "BIGINT" : type; } }
 
   /**
    * A join would read the rows of a view again for each row of the other side. So a larger view
@@ -167,7 +163,7 @@ final class View<T> {
   /** Returns the types of the columns by their names, in their order. */
   Map<String, String> types(DescribedSchema schema) {
     Map<String, String> types = new LinkedHashMap<>();
-    columns.forEach(column -> types.put(column.name(), column.typeFor(schema)));
+    columns.forEach(column -> types.put(column.name(), column.storedType()));
     return types;
   }
 
@@ -238,7 +234,7 @@ final class View<T> {
         sql = "json_extract(value, '$[" + varying.size() + "]')";
         varying.add(values);
       }
-      outputs.add("CAST(%s AS %s) AS %s".formatted(sql, column.typeFor(schema), column.name()));
+      outputs.add("CAST(%s AS %s) AS %s".formatted(sql, column.storedType(), column.name()));
     }
     return "(SELECT %s FROM %s%s)"
         .formatted(
@@ -250,7 +246,7 @@ final class View<T> {
   private static String shown(Object value, Kind kind, DescribedSchema schema, String database) {
     return switch (kind) {
       case CONSTANT, COMPUTED -> value.toString();
-      case OID -> ((Oid) value).shown(schema.showsNumbers());
+      case OID -> String.valueOf(((Oid) value).number());
       case DATABASE -> database;
       case SCHEMA -> schema.naming().schema((String) value);
       case DEFINITION -> schema.naming().inSql((String) value);

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TextChanges;
@@ -41,11 +40,11 @@ public final class NewColumn {
       if (text == null || SqlTexts.hasGeneratedCode(text)) {
         continue;
       }
-      ClientDialect dialect = WrittenDialect.of(object, text, workspace);
+      
       // The text may be invalid in the middle of a migration.
-      String stored = WrittenDialect.translated(object, text, dialect, workspace);
+      String stored = Retranslation.of(object, text, workspace);
       if (stored != null && !SqlTexts.areAlike(stored, object.sql())) {
-        overwrite.set(object, Words.string(stored));
+        Retranslation.requirePresentMeaning(object, text, workspace); overwrite.set(object, Words.string(stored));
         texts.supersede(object.sql());
         texts.record(stored, text);
       }

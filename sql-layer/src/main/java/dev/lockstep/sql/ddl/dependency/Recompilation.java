@@ -2,7 +2,6 @@ package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.CreateText;
@@ -43,9 +42,6 @@ public final class Recompilation {
 
   /** The written texts of the objects to recompile. */
   private final Map<StoredDefinition, String> outdated = new HashMap<>();
-
-  /** The dialects in which they were written, found while they still exist. */
-  private final Map<StoredDefinition, ClientDialect> dialects = new HashMap<>();
 
   /** The time zones in which the indexes among them were written. */
   private final Map<StoredDefinition, ZoneId> zones = new HashMap<>();
@@ -158,7 +154,7 @@ public final class Recompilation {
       dropped.clear();
     }
     for (StoredDefinition trigger : dropped) {
-      dialects.put(trigger, WrittenDialect.of(trigger, outdated.get(trigger), workspace));
+      Retranslation.requirePresentMeaning(trigger, outdated.get(trigger), workspace);
     }
     dropped.forEach(trigger -> workspace.addVerbatim(trigger.drop()));
   }
@@ -188,7 +184,7 @@ public final class Recompilation {
     if (outdated.put(object, text) != null) {
       return;
     }
-    dialects.put(object, WrittenDialect.of(object, text, workspace));
+    Retranslation.requirePresentMeaning(object, text, workspace);
     if (object.type().equals("index")) {
       zones.put(object, WrittenZone.ofIndex(object, text, workspace));
     }
@@ -237,7 +233,7 @@ public final class Recompilation {
         List<AnalyzedStatement> translation =
             workspace.inZone(
                 zones.getOrDefault(object, workspace.zone()),
-                () -> workspace.compile(text, dialects.get(object)));
+                () -> workspace.compile(text));
         texts.supersede(object.sql());
         texts.record(CreateText.of(text, Dialect.EXTENDED), translation);
         workspace.add(translation);

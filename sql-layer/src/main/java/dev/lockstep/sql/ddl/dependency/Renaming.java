@@ -2,7 +2,6 @@ package dev.lockstep.sql.ddl.dependency;
 
 import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.ObjectId;
@@ -49,8 +48,8 @@ final class Renaming {
   /** The new texts of all objects that may mention the table; null where one is lost. */
   private final Map<SchemaObject, String> writtenTexts = new LinkedHashMap<>();
 
-  /** The objects that show the column's name in a whole row, each with its dialect. */
-  private final Map<SchemaObject, ClientDialect> rowUsers = new HashMap<>();
+  /** The objects that show the column's name in a whole row. */
+  private final Set<SchemaObject> rowUsers = new HashSet<>();
 
   Renaming(Rename rename, TextChanges texts, Workspace workspace)
       throws StatementException, SQLException {
@@ -97,11 +96,11 @@ final class Renaming {
   private void translateRowUsers(Schema renamed) throws SQLException {
     Overwrite overwrite = new Overwrite();
     for (Map.Entry<SchemaObject, String> written : writtenTexts.entrySet()) {
-      ClientDialect dialect = rowUsers.get(written.getKey());
+      
       String text = written.getValue();
-      if (dialect != null && text != null) {
+      if (rowUsers.contains(written.getKey()) && text != null) {
         StoredDefinition object = renamed.object(written.getKey().id()).stored();
-        String stored = WrittenDialect.translated(object, text, dialect, workspace);
+        String stored = Retranslation.of(object, text, workspace);
         if (stored != null && !stored.equals(object.sql())) {
           overwrite.set(object, Words.string(stored));
           texts.supersede(object.sql());
@@ -138,7 +137,7 @@ final class Renaming {
     if (isViewOrTrigger(object)
         && mentions.waysOf(rename.table(), rename.column()).contains(Mention.Way.ROW)
         && !SqlTexts.hasGeneratedCode(object.writtenText())) {
-      rowUsers.put(object, WrittenDialect.of(object.stored(), object.writtenText(), workspace));
+      Retranslation.requirePresentMeaning(object.stored(), object.writtenText(), workspace); rowUsers.add(object);
     }
     return new RenamedText(object.writtenText(), mentions, rename, catalog)
         .text(usesImpliedLabel(object, mentions));

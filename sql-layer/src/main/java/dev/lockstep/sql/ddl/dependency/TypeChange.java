@@ -198,7 +198,7 @@ public final class TypeChange {
         " "
             + (type.custom() == null && !DeclaredTypes.becomesWide(action.type())
                 ? action.type().text()
-                : DeclaredTypes.storedName(action.type(), type, workspace.catalog()))
+                : DeclaredTypes.storedName(action.type(), type))
             + " "
             + (action.collation() == null
                 ? ""
@@ -209,7 +209,7 @@ public final class TypeChange {
     }
     try {
       return TableText.stored(
-          workspace.compileAnew(definition.name(), source.current(), workspace.dialect()));
+          workspace.compileAnew(definition.name(), source.current()));
     } catch (StatementException e) {
       throw dependents.misfit("a check or generated column", e);
     }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.source.CatalogChanges;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -29,10 +29,10 @@ public interface Workspace {
   /** Returns the model of the present {@link #schema}, with the written texts so far. */
   Schema model() throws StatementException, SQLException;
 
-  /** Returns a catalog of the present {@link #model}, for work that no dialect affects. */
+  /** Returns a catalog of the present {@link #model}, for work that no session affects. */
   default Catalog catalog() throws StatementException, SQLException {
     Schema model = model();
-    return new Catalog(schema(), ClientDialect.LOCKSTEP, () -> model);
+    return new Catalog(schema(), ClientOptions.DEFAULT, () -> model);
   }
 
   /** Returns the objects of the {@link #schema}, in any order, and often without building it. */
@@ -41,15 +41,11 @@ public interface Workspace {
   /** Translates a statement for the present {@link #schema}, without adding it. */
   List<AnalyzedStatement> compile(String sql) throws StatementException, SQLException;
 
-  /** Like {@link #compile}, for a definition that a client of any dialect has written. */
-  List<AnalyzedStatement> compile(String definition, ClientDialect dialect)
-      throws StatementException, SQLException;
-
   /** Like {@link #compile}, for a write that serves a definition and so fires no function. */
   AnalyzedStatement compileWithoutTriggers(String write) throws StatementException, SQLException;
 
   /** Returns the stored form of a CREATE TABLE, as if the table did not exist yet. */
-  String compileAnew(String table, String createTable, ClientDialect dialect)
+  String compileAnew(String table, String createTable)
       throws StatementException, SQLException;
 
   /** Returns the time zone in which checks and indexes are translated. */
@@ -60,9 +56,6 @@ public interface Workspace {
 
   /** Returns the specific names of the functions that a definition's text calls now. */
   List<String> functionsIn(String definition) throws StatementException, SQLException;
-
-  /** Returns the dialect of the client whose statement is carried out. */
-  ClientDialect dialect();
 
   /** Returns the stored catalog, in which a handler records what SQLite's schema cannot say. */
   CatalogChanges catalogChanges();

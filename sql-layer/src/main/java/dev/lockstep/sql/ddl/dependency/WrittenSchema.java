@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.catalog.CatalogRow;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.ddl.source.SqlTexts;
@@ -51,13 +52,12 @@ public final class WrittenSchema {
     return new WrittenObjects(workspace.catalog(), texts, workspace);
   }
 
-  /** Adds the switch to the standard mode. The definitions from before it become the texts. */
+  /** Adds the switch to the standard mode. The definitions from before it become the texts, and get their {@link Migration}. */
   public void switchMode(List<AnalyzedStatement> statements)
       throws StatementException, SQLException {
     Map<String, StoredDefinition> before = objects();
     workspace.add(statements);
-    objectsUnlessFailed()
-        .forEach((key, now) -> {
+    Map<String, StoredDefinition> after = objectsUnlessFailed(); after.forEach((key, now) -> {
           StoredDefinition old = before.get(key);
           if (old != null
               && SqlTexts.hasOneReading(old.sql())
@@ -65,9 +65,7 @@ public final class WrittenSchema {
               && !Feed.isView(old.sql())) {
             texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
           } else {
-            texts.recordDerived(now.sql());
-          }
-        });
+            texts.recordDerived(now.sql()); } }); if (!after.isEmpty()) { new Migration(texts, workspace).migrateAll(); }
   }
 
   /** Adds the creation of a table, view, index or trigger. */
@@ -95,12 +93,12 @@ public final class WrittenSchema {
     workspace.add(translation);
   }
 
-  /** A table has no dialect, because clients of several may have written its clauses. */
+  /** A table has no dialect, because its clauses may be of different ages. */
   private void recordDialect(CreateText stored) throws SQLException {
     if (stored != null && !stored.kind().equals("TABLE")) {
       workspace
           .catalogChanges()
-          .describe(idOf(stored), row -> row.withDialect(workspace.dialect()));
+          .describe(idOf(stored), CatalogRow::withPresentDialect);
     }
   }
 

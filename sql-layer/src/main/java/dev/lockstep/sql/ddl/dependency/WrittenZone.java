@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.WrittenTable;
@@ -59,13 +58,13 @@ final class WrittenZone {
 
   static ZoneId ofIndex(StoredDefinition index, String text, Workspace workspace)
       throws StatementException, SQLException {
-    ClientDialect dialect = dialectWithZones(workspace);
+    
     return find(
         index.label(),
         index.sql(),
         zone ->
             workspace.inZone(
-                zone, () -> WrittenDialect.translated(index, text, dialect, workspace)),
+                zone, () -> Retranslation.of(index, text, workspace)),
         workspace);
   }
 
@@ -85,20 +84,16 @@ final class WrittenZone {
 
   private TableText tableIn(ZoneId zone) throws SQLException {
     if (!translations.containsKey(zone)) {
-      ClientDialect dialect = dialectWithZones(workspace);
+      
       try {
         String stored =
-            workspace.inZone(zone, () -> workspace.compileAnew(definition.name(), source, dialect));
+            workspace.inZone(zone, () -> workspace.compileAnew(definition.name(), source));
         translations.put(zone, TableText.stored(stored));
       } catch (StatementException invalid) {
         translations.put(zone, null);
       }
     }
     return translations.get(zone);
-  }
-
-  private static ClientDialect dialectWithZones(Workspace workspace) {
-    return workspace.dialect().isPostgresql() ? workspace.dialect() : ClientDialect.POSTGRESQL_0_4;
   }
 
   private static ZoneId find(String label, String stored, Translator text, Workspace workspace)

@@ -163,13 +163,12 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
 
   /**
    * Whether a table's indexes on enums have companions. A table from before format 6 gets them only
-   * with a statement that builds an index anyway. A leader of an older version would not rebuild
-   * them when the ranks change.
+   * with a statement that builds an index anyway. 
    */
   private boolean getsRanks(
       StoredDefinition table, StatementTree definition, List<StoredDefinition> objects)
       throws StatementException, SQLException {
-    return (buildsIndex(definition) && !workspace.catalog().dialect().isInUpgrade())
+    return buildsIndex(definition)
         || objects.stream()
             .anyMatch(each -> holdsRanks(each) && SqlNames.same(each.table(), table.name()));
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.handler;
 
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.ObjectId;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Carries out CREATE, ALTER and DROP SCHEMA, and SET SCHEMA, through simpler statements on the
- * objects. A second name of {@code public} is left to the stage of the hints.
+ * objects. 
  */
 public final class SchemaChanges {
   private static final Pattern MENTION = Pattern.compile("(?is)(?:CREATE|ALTER|DROP)\\b.*?SCHEMA");
@@ -47,6 +48,9 @@ public final class SchemaChanges {
           Kind.DERIVED_TRIGGER,
           Kind.LIMIT_TRIGGER,
           Kind.INTERNAL);
+
+  /** The tables that migration tools create before the first migration runs. */
+  private static final Set<String> HISTORY = Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
 
   /** Takes the steps. Their names are stored names. */
   public interface Steps {
@@ -90,29 +94,18 @@ public final class SchemaChanges {
         : null;
   }
 
-  /** Returns false, and does nothing, if the command is about a second name of {@code public}. */
-  public boolean carryOut(Utility.OnSchemas command) throws StatementException, SQLException {
-    if (command instanceof Utility.CreateSchema create && isReal(create.name())) {
-      create(create.name(), create.ifNotExists());
-    } else if (command instanceof Utility.DropSchema drop
-        && (drop.names().size() > 1 || isReal(drop.names().get(0)))) {
-      drop(drop);
-    } else if (command instanceof Utility.EmptySchema empty) {
-      dropObjects(existing(empty.name()));
-    } else if (command instanceof Utility.RenameSchema rename) {
-      rename(rename);
-    } else if (command instanceof Utility.SetSchema move) {
-      new SchemaMove(workspace, steps, existing(move.schema())).of(move, namespace);
-    } else {
-      return false;
+  public void carryOut(Utility.OnSchemas command) throws StatementException, SQLException {
+    switch (command) {
+      case Utility.CreateSchema create -> create(create.name(), create.ifNotExists());
+      case Utility.DropSchema drop -> drop(drop);
+      case Utility.EmptySchema empty -> dropObjects(existing(empty.name()));
+      case Utility.RenameSchema rename -> rename(rename);
+      case Utility.SetSchema move -> new SchemaMove(workspace, steps, existing(move.schema())).of(move, namespace);
     }
-    return true;
   }
 
   /**
-   * Refuses to drop the view that stores a schema. The plug-ins of version 0.4 clean a database by
-   * dropping all its views and tables in one transaction. So they fail, and wipe no other schema.
-   */
+   * Refuses to drop the view that stores a schema. A tool that drops all views thus fails, and wipes no other schema. */
   static void refuseDropOfView(String name, Schema model) throws StatementException {
     SchemaObject view = model.relation(name);
     if (view != null && view.kind() == Kind.SCHEMA) {
@@ -121,15 +114,6 @@ public final class SchemaChanges {
           "this would drop the schema %s; use DROP SCHEMA, or a plug-in that knows schemas"
               .formatted(view.name()));
     }
-  }
-
-  private boolean isReal(String name) {
-    String known = namespace.schema().schemaNamed(name);
-    if (known != null && !known.equals(Schema.PUBLIC)) {
-      return true;
-    }
-    boolean isSecondName = known != null && !SqlNames.same(name, Schema.PUBLIC);
-    return namespace.options().realSchemas() && !isSecondName;
   }
 
   private String existing(String name) throws StatementException, SQLException {
@@ -146,9 +130,11 @@ public final class SchemaChanges {
   }
 
   private void create(String name, boolean ifNotExists) throws StatementException, SQLException {
-    if (workspace.model().schemaNamed(name) != null) {
+    String existing = workspace.model().schemaNamed(name);
+    if (existing != null) {
       // DROP SCHEMA leaves public in place, and scripts then create it again.
-      if (!ifNotExists && !SqlNames.same(name, Schema.PUBLIC)) {
+      boolean isHarmless = SqlNames.same(name, Schema.PUBLIC) || (existing.equals(Schema.PUBLIC) && firstObject() == null);
+      if (!ifNotExists && !isHarmless) {
         throw Refusal.of(SqlState.DUPLICATE_SCHEMA, "the schema " + name + " exists already");
       }
       steps.warn("the schema " + name + " exists already");
@@ -184,12 +170,38 @@ public final class SchemaChanges {
       } else if (schema == null) {
         throw missing(name);
       } else if (schema.equals(Schema.PUBLIC) && !SqlNames.same(name, Schema.PUBLIC)) {
-        throw Refusal.unsupported(name + " is another name for public; drop it alone");
+        dropSecondName(name, drop.cascades()); continue;
       } else if (drop.cascades()) {
         dropObjects(schema);
       }
       dropEmpty(schema);
     }
+  }
+
+  /**
+   * Nothing tells under which of its names an object of public was created. So CASCADE could remove
+   * those of another application too.
+   */
+  private void dropSecondName(String name, boolean cascades) throws StatementException, SQLException {
+    String object = firstObject();
+    if (object != null) {
+      String problem = "the schema " + name + " still has " + object;
+      throw cascades
+          ? Refusal.unsupported(problem + ", and CASCADE would drop all of public with it; drop the objects by name, or the database")
+          : Refusal.of(SqlState.DEPENDENT_OBJECTS_STILL_EXIST, problem);
+    }
+    steps.addVerbatim("DROP VIEW " + SchemaNameView.NAME);
+  }
+
+  /** Returns an object of public that no migration tool has created for itself, or null. */
+  private String firstObject() throws StatementException, SQLException {
+    return objectsOf(workspace.model(), Schema.PUBLIC, Kind.values()).stream()
+        .filter(object -> !BOOKKEEPING.contains(object.kind()))
+        .map(object -> object.owner() == null ? object.name() : object.owner().storedName())
+        .filter(name -> !HISTORY.contains(SqlNames.lower(name)))
+        .sorted()
+        .findFirst()
+        .orElse(null);
   }
 
   private void dropObjects(String schema) throws StatementException, SQLException {

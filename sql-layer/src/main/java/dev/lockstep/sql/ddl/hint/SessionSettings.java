@@ -38,10 +38,7 @@ final class SessionSettings {
 
   private static final Map<String, Fixed> FIXED =
       Map.of(
-          "search_path", new Fixed("", "name public, or connect with dialect=postgresql15"),
-          "timezone",
-              new Fixed(
-                  "(etc/)?(utc|gmt)|\\+?0+(:00)?|local", "times are in UTC, so use AT TIME ZONE"),
+          
           "client_encoding", new Fixed("utf-?8|unicode", "texts are always Unicode"),
           "standard_conforming_strings", new Fixed(ON, "write E'…' for a text with escapes"),
           "datestyle",
@@ -55,42 +52,22 @@ final class SessionSettings {
 
   private SessionSettings() {}
 
-  static Hints translate(Utility.Setting setting, Catalog catalog) throws StatementException {
-    refuseIfOfTheDriver(setting.name(), catalog);
-    if (setting.name().equals(SearchPath.SETTING)) {
-      refuseRealSchemas(setting.value(), catalog);
-    }
-    boolean namesSchema =
-        setting.name().equals("search_path")
-            && Arrays.stream(setting.value().split(",", -1))
-                .anyMatch(each -> catalog.isThisSchema(each.replace("\"", "").strip()));
-    String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
+  static Hints translate(Utility.Setting setting) throws StatementException {
+    refuseIfOfTheDriver(setting.name()); String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
     return new Hints(
         setting.isQuery() ? query : "",
-        List.of(warning(setting.name(), namesSchema ? "default" : setting.value())));
+        List.of(warning(setting.name(),  setting.value())));
   }
 
-  /** Only the driver can change the path, and ignoring it would give names another meaning. */
-  private static void refuseRealSchemas(String path, Catalog catalog) throws StatementException {
-    for (String schema : catalog.namespace().under(SearchPath.parse(path, null).names()).path()) {
-      if (!schema.equals(Schema.PUBLIC)) {
-        throw Refusal.unsupported(
-            "a search_path with the schema %s needs dialect=postgresql15, or realSchemas=true"
-                .formatted(schema));
-      }
-    }
-  }
-
-  static Hints reset(String name, Catalog catalog) throws StatementException {
-    refuseIfOfTheDriver(name, catalog);
+  static Hints reset(String name) throws StatementException {
+    refuseIfOfTheDriver(name);
     return Hints.skip("RESET is ignored: the setting has its default");
   }
 
   /** A node cannot change what the driver keeps, and skipping the change would alter results. */
-  private static void refuseIfOfTheDriver(String name, Catalog catalog) throws StatementException {
+  private static void refuseIfOfTheDriver(String name) throws StatementException {
     if (name.contains(".")
-        || (catalog.options().realSchemas() && name.equals(SearchPath.SETTING))
-        || (catalog.dialect().isPostgresql() && name.matches("timezone|all"))) {
+        || name.equals(SearchPath.SETTING) || name.matches("timezone|all")) {
       throw Refusal.unsupported(
           "the setting "
               + name

@@ -44,10 +44,7 @@ record Utilities(String sql, Catalog catalog) {
       return Hints.skip(warning(plain));
     } else if (utility instanceof Utility.CreateExtension create) {
       return createExtension(create.name());
-    } else if (utility instanceof Utility.CreateSchema create) {
-      return new SchemaNaming(catalog).create(create);
-    } else if (utility instanceof Utility.DropSchema drop) {
-      return new SchemaNaming(catalog).drop(drop);
+    
     } else if (utility instanceof Utility.CreateCollation create) {
       return new CollationChanges(catalog).create(create);
     } else if (utility instanceof Utility.DropCollation drop) {
@@ -73,11 +70,11 @@ record Utilities(String sql, Catalog catalog) {
           ? new Hints(sql, List.of())
           : maintain(new Utility.Maintain(false, true, List.of()));
     } else if (utility instanceof Utility.Reset reset) {
-      return SessionSettings.reset(reset.name(), catalog);
+      return SessionSettings.reset(reset.name());
     } else if (utility instanceof Utility.Show show) {
       return SessionSettings.show(show.name());
     }
-    return SessionSettings.translate((Utility.Setting) utility, catalog);
+    return SessionSettings.translate((Utility.Setting) utility);
   }
 
   private static String warning(Utility.Plain statement) {

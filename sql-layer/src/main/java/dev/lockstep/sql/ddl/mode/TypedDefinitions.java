@@ -102,9 +102,9 @@ public final class TypedDefinitions implements ColumnTyping {
     boolean isTyped = types.size() == labels.size();
     List<String> columns = new ArrayList<>();
     for (int i = 0; i < labels.size(); i++) {
-      ColumnType type = isTyped ? types.get(i) : ColumnType.ANY;
+      ColumnType type = isTyped ? types.get(i).widened() : ColumnType.ANY;
       String label = labels.get(i);
-      type = catalog.dialect().isInUpgrade() ? type : type.widened();
+      
       String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.storedName();
       if (isTyped && described.hasLabels()) {
         label = described.columns().get(i).label();

@@ -97,15 +97,14 @@ final class ChangedType {
 
   /**
    * Whether an INTEGER PRIMARY KEY keeps its declaration under a new type. It already has 64 bits,
-   * and SQLite generates its values only if the type name is exactly INTEGER. A client of 0.4.0 may
-   * rely on that even for a key that is not serial.
+   * and SQLite generates its values only if the type name is exactly INTEGER. 
    */
   private boolean staysRowid(ColumnType type) {
     return type.kind() == ColumnType.Kind.INTEGER
         && (type.equals(ColumnType.INTEGER)
             || table.hasAutoincrement()
             || !catalog.convertsValues()
-            || catalog.options().mayBeOfReleasedUrl());
+            );
   }
 
   private List<String> rebuild(String changed, ColumnType type, String using, boolean isRowid)
@@ -159,7 +158,7 @@ final class ChangedType {
   }
 
   private boolean followsSessionZone(ColumnType type) {
-    return catalog.dialect().isPostgresql() && SqlType.of(type).isMoment();
+    return catalog.convertsValues() && SqlType.of(type).isMoment();
   }
 
   /** Converts the default like the column's values, between instants and local times. */

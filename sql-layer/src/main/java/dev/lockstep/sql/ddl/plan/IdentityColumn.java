@@ -68,7 +68,7 @@ public final class IdentityColumn {
         catalog.convertsValues()
             ? numbered.stream()
                 .filter(
-                    each -> !suitsCounter(table, each, numbered.size() == 1 && impliesKey(catalog)))
+                    each -> !suitsCounter(table, each))
                 .findFirst()
                 .orElse(null)
             : null;
@@ -80,28 +80,6 @@ public final class IdentityColumn {
     return table.tree().head().ifNotExists() && catalog.isUsed(table.name())
         ? statements.subList(0, 1)
         : statements;
-  }
-
-  /** Warns if a new table of the standard mode gets a primary key that it does not declare. */
-  public static List<String> warnings(ParsedStatement definition, Catalog catalog)
-      throws SQLException {
-    if (!(definition.tree() instanceof Definition.CreateTable tree)) {
-      return List.of();
-    }
-    TableModel table = new TableModel(new SourceText(definition.sql()), tree);
-    List<Definition.Column> numbered =
-        table.columns().stream().filter(each -> isIdentity(table.source(), each, true)).toList();
-    boolean becomesKey =
-        table.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()
-            && numbered.size() == 1
-            && suitsCounter(table, numbered.get(0), impliesKey(catalog))
-            && !catalog.isUsed(table.name());
-    return becomesKey
-        ? List.of(
-            ("%s has no primary key, so its column %s becomes the key and refuses equal values;"
-                    + " declare a key, or run ALTER TABLE %1$s DROP PRIMARY KEY")
-                .formatted(table.name(), numbered.get(0).name()))
-        : List.of();
   }
 
   public static boolean isIdentity(SourceText text, Definition.Column column, boolean standard) {
@@ -122,17 +100,10 @@ public final class IdentityColumn {
     return SERIAL_TYPES.contains(SqlNames.upper(text.of(text.firstToken(type.span()))));
   }
 
-  /** Whether a lone serial column becomes the key, as programs for 0.4.0 may expect. */
-  private static boolean impliesKey(Catalog catalog) {
-    return catalog.options().mayBeOfReleasedUrl();
-  }
-
   private static boolean suitsCounter(
-      TableModel table, Definition.Column column, boolean mayBecomeKey) {
+      TableModel table, Definition.Column column) {
     List<Clause> keys = table.clauses(TableModel.Kind.PRIMARY_KEY);
-    return (keys.isEmpty()
-            ? mayBecomeKey
-            : keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name()))
+    return !keys.isEmpty() && keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name())
         && !SequenceOptions.setEnd(identityOf(column).options())
         && identityOf(column).options().stream()
             .noneMatch(option ->

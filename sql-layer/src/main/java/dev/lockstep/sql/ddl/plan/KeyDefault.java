@@ -23,15 +23,13 @@ final class KeyDefault {
 
   /**
    * Does the same for a key that has been the rowid so far. The key gets the type that its author
-   * wrote. For a client of 0.4.0 it keeps the rowid's 64 bits, which that client's rows may need.
+   * wrote. 
    */
   static String honouredForRowid(TableModel table, Catalog catalog)
       throws InvalidStatementException, SQLException {
     CatalogTable present = catalog.table(table.name());
     ColumnType written =
-        catalog.options().mayBeOfReleasedUrl()
-            ? ColumnType.BIGINT
-            : catalog.writtenType(present, present.column(table.rowidAlias()));
+         catalog.writtenType(present, present.column(table.rowidAlias()));
     if (table.isStrict() || written.equals(ColumnType.INTEGER)) {
       return honoured(table);
     }

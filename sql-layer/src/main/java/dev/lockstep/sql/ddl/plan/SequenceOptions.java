@@ -128,8 +128,7 @@ public record SequenceOptions(long start, long increment, SequenceLimits limits)
   private static SequenceLimits checked(SequenceLimits limits, long start, Catalog catalog)
       throws UntranslatableException {
     if (!limits.areEnforced()) {
-      boolean isRecorded = catalog.convertsValues() && !catalog.dialect().isInUpgrade();
-      return isRecorded
+      return catalog.convertsValues()
           ? new SequenceLimits(
               Math.min(limits.min(), start),
               Math.max(limits.max(), start),

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.ddl.source;
 
 import dev.lockstep.sql.catalog.StoredCatalog;
-import dev.lockstep.sql.legacy.ReleasedPlugIns;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
@@ -39,12 +38,6 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
       List.of("type", "name", "tbl_name", "rootpage", "sql");
   private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
 
-  /** Parts of the queries with which the driver of 0.2.0 reads the stored form. */
-  private static final List<String> OF_RELEASED_CLIENTS =
-      List.of(
-          "(SELECT s.sql FROM sqlite_schema s WHERE s.type = 'table' AND s.name = t.name)",
-          "(SELECT s.sql FROM sqlite_schema s WHERE s.type = 'index' AND s.name = i.name)");
-
   /** Unlike {@code coalesce}, this subquery keeps the column's declared type and affinity. */
   private static final String TEXT =
       "(SELECT written FROM main."
@@ -79,17 +72,12 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
     if (sql.equals(SchemaReader.CATALOG_QUERY) && ObjectTable.exists(database)) {
       return statement.withSql(StoredCatalog.DEFINING_ROWS);
     }
-    if (ReleasedReplicas.asksForTables(sql)) {
-      return statement.withSql(ReleasedReplicas.withoutNewerTables(sql));
-    }
-    if (statement.kind() == StatementKind.QUERY && ReleasedPlugIns.asksWhatToDrop(sql)) {
-      return redirect(statement.withSql(ReleasedPlugIns.withoutDefaultCollation(sql)), database);
-    }
+    
     if (statement.kind() != StatementKind.QUERY
         || statement.writes()
         || statement.lock() != null
         || !SqlNames.lower(sql).contains("sqlite_")
-        || OF_RELEASED_CLIENTS.stream().anyMatch(sql::contains)
+        
         || !WrittenTexts.hasTable(database)
         || !(SqlParser.tryParse(sql) instanceof StatementTree.Read read)) {
       return statement;

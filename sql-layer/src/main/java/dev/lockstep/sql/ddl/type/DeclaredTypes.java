@@ -53,16 +53,14 @@ public final class DeclaredTypes {
     EditedText text = new EditedText(statement.sql());
     for (TypeName written : ofColumns(statement.tree())) {
       ColumnType type = TypeNames.resolve(written.text(), catalog);
-      text.replace(written.span(), storedName(written, type, catalog));
+      text.replace(written.span(), storedName(written, type));
     }
     return text.current();
   }
 
   /** Returns what SQLite is to store for a type that a client has written. */
-  public static String storedName(TypeName written, ColumnType type, Catalog catalog) {
-    if (type.custom() != null) {
-      return type.sql();
-    } else if (!becomesWide(written) || catalog.dialect().isInUpgrade()) {
+  public static String storedName(TypeName written, ColumnType type) { if (type.custom() != null) { return type.sql();
+    } else if (!becomesWide(written) ) {
       return UnknownTypes.stored(written.text());
     }
     String modifiers = String.join(",", written.modifiers());

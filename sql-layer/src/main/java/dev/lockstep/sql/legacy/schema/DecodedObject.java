@@ -2,7 +2,6 @@ package dev.lockstep.sql.legacy.schema;
 
 import dev.lockstep.sql.catalog.CatalogRow;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.GeneratedNames;
@@ -198,15 +197,6 @@ final class DecodedObject implements SchemaObject {
       case TYPE -> TypeView.definitionIn(stored.sql());
       default -> keptText;
     };
-  }
-
-  @Override
-  public @Nullable ClientDialect dialect() {
-    if (row.dialect() != null) {
-      return row.dialect();
-    }
-    // Only the functions that read the session's time zone reveal a dialect.
-    return DateCalls.readsSessionZone(stored.sql()) ? ClientDialect.POSTGRESQL : null;
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.lockstep.sql.legacy.schema;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogRow;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
@@ -71,13 +70,9 @@ public final class SchemaReader {
     this.previous = previous;
   }
 
-  /** Returns a catalog that shares nothing with others, for work that no dialect affects. */
+  /** Returns a catalog that shares nothing with others, for work that no session affects. */
   public static Catalog catalogOf(Connection connection) throws SQLException {
-    return new SchemaReader().catalog(connection, ClientDialect.LOCKSTEP);
-  }
-
-  public Catalog catalog(Connection connection, ClientDialect dialect) throws SQLException {
-    return catalog(connection, ClientOptions.of(dialect));
+    return new SchemaReader().catalog(connection, ClientOptions.DEFAULT);
   }
 
   public Catalog catalog(Connection connection, ClientOptions options) throws SQLException {

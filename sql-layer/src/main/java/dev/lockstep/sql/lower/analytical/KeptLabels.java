@@ -1,6 +1,5 @@
 package dev.lockstep.sql.lower.analytical;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.PostgresLabels;
@@ -15,11 +14,11 @@ public final class KeptLabels {
 
   /** Gives an edited result its original text as an alias, unless something else names it. */
   public static void keep(Output output, EditedText text) {
-    keep(output, text, ClientDialect.LOCKSTEP);
+    keep(output, text, false);
   }
 
-  /** Like {@link #keep(Output, EditedText)}, with the label that the dialect gives. */
-  static void keep(Output output, EditedText text, ClientDialect dialect) {
+  /** Like {@link #keep(Output, EditedText)}, with PostgreSQL's label in the standard mode. */
+  static void keep(Output output, EditedText text, boolean isStandard) {
     Form form = output.expression().ungrouped().form();
     if (output.alias() != null || form == Form.COLUMN || form == Form.STAR) {
       return;
@@ -27,7 +26,7 @@ public final class KeptLabels {
     String original = text.original(output.span());
     String edited = text.current(output.span());
     if (!edited.equals(original)) {
-      String label = dialect.isPostgresql() ? PostgresLabels.of(output) : original;
+      String label = isStandard ? PostgresLabels.of(output) : original;
       text.replace(output.span(), edited + " AS " + SqlNames.quoted(label));
     }
   }

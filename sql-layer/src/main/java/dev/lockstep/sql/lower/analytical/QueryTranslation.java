@@ -1,7 +1,6 @@
 package dev.lockstep.sql.lower.analytical;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.lower.analytical.QueryTranslator.Scope;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -47,10 +46,10 @@ public final class QueryTranslation {
   /**
    * Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound.
    */
-  public static String respelled(ParsedStatement statement, ClientDialect dialect)
+  public static String respelled(ParsedStatement statement)
       throws StatementException {
     try {
-      return Spellings.respell(statement, dialect);
+      return Spellings.respell(statement, /* isStandard= */ true);
     } catch (UntranslatableException e) {
       throw e.asRefusal();
     }
@@ -140,7 +139,7 @@ public final class QueryTranslation {
       throws UntranslatableException, StatementException, SQLException {
     ParsedStatement respelled =
         statement.withText(
-            Spellings.respell(statement, ClientDialect.LOCKSTEP), Dialect.EXTENDED_SQLITE);
+            Spellings.respell(statement, /* isStandard= */ false), Dialect.EXTENDED_SQLITE);
     return respelled.withText(DefaultValues.replace(respelled, schema), Dialect.EXTENDED_SQLITE);
   }
 

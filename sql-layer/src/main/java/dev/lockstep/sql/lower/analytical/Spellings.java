@@ -1,6 +1,5 @@
 package dev.lockstep.sql.lower.analytical;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.UntranslatableException;
@@ -32,22 +31,22 @@ final class Spellings extends TreeWalker<UntranslatableException> {
 
   private final String sql;
   private final EditedText text;
-  private final ClientDialect dialect;
+  private final boolean isStandard;
   private @Nullable Target target;
   private long copiedCharacters;
 
   /** Whether the walk is inside an expression, where no label of a subquery can be seen. */
   private boolean inExpression;
 
-  private Spellings(String sql, ClientDialect dialect) {
-    this.dialect = dialect;
+  private Spellings(String sql, boolean isStandard) {
+    this.isStandard = isStandard;
     this.sql = sql;
     this.text = new EditedText(sql);
   }
 
-  static String respell(ParsedStatement statement, ClientDialect dialect)
+  static String respell(ParsedStatement statement, boolean isStandard)
       throws UntranslatableException {
-    Spellings spellings = new Spellings(statement.sql(), dialect);
+    Spellings spellings = new Spellings(statement.sql(), isStandard);
     statement.synonyms().forEach(spellings.text::replace);
     spellings.statement(statement.tree());
     return spellings.text.current();
@@ -88,7 +87,7 @@ final class Spellings extends TreeWalker<UntranslatableException> {
   protected void output(Output output) throws UntranslatableException {
     super.output(output);
     if (!inExpression) {
-      KeptLabels.keep(output, text, dialect);
+      KeptLabels.keep(output, text, isStandard);
     }
   }
 
@@ -99,7 +98,7 @@ final class Spellings extends TreeWalker<UntranslatableException> {
       return;
     }
     super.select(select);
-    if (dialect.isPostgresql()) {
+    if (isStandard) {
       groupRightJoins(select.from());
     }
     for (Expression key : select.groupBy()) {

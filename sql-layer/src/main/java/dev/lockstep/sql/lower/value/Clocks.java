@@ -102,7 +102,7 @@ public final class Clocks {
       throw new UncheckedSqlException(e);
     }
     return Fraction.MICROSECONDS.isIn(objects)
-            || (site.dialect().isPostgresql() && !Fraction.MILLISECONDS.isIn(objects))
+            || (site.catalog().convertsValues() && !Fraction.MILLISECONDS.isIn(objects))
         ? Fraction.MICROSECONDS
         : Fraction.MILLISECONDS;
   }

@@ -187,7 +187,7 @@ public final class Comparisons {
         continue;
       } else if (operand.adapts()
           && common.isWide()
-          && !context.site().dialect().isInUpgrade()
+          
           && LongDecimals.areKeptAt(context.site())) {
         converted.add(
             context.conversions().toWide(operand, ColumnType.NUMERIC.widened(), Use.COMPARE, null));

@@ -90,43 +90,27 @@ public final class DecimalOrder {
   /** Returns the keys by which a long value sorts. */
   public List<String> sortKeys(Operand value) {
     boolean isSlow = !LongDecimals.isPlain(value) && !LongDecimals.faster(value).canRepeatUnits();
-    String key = isSlow || value.isVolatile() ? key(value) : null;
-    return key == null ? pair(value, LongDecimals.faster(value)) : List.of(key);
+    return isSlow || value.isVolatile() ? List.of(key(value)) : pair(value, LongDecimals.faster(value));
   }
 
   private List<String> pair(Operand value, Calculation exact) {
-    if (context.site().dialect().isInUpgrade()) {
-      return pairOfReals(exact);
-    } else if (LongDecimals.isPlain(value)) {
+     if (LongDecimals.isPlain(value)) {
       return keysOfColumn(value.exact().sql());
     }
-    LongDecimals decimals = context.longDecimals();
+    
     ShortQuotient quotient = ShortQuotient.of(value, context);
     if (quotient != null) {
       return marked(
-          quotient.either(quotient.value(), decimals.call(exact, "head")),
-          quotient.either("''", decimals.call(exact, "tail")));
+          quotient.either(quotient.value(), exact.callFor( "head")),
+          quotient.either("''", exact.callFor( "tail")));
     }
     return marked(
-        exact.ifLong(decimals.call(exact, "head")),
-        exact.ifLong(decimals.call(exact, "tail"), "''"));
+        exact.ifLong(exact.callFor( "head")),
+        exact.ifLong(exact.callFor( "tail"), "''"));
   }
 
-  /** Returns keys that need no new function. They tell values apart by their first 30 digits. */
-  private static List<String> pairOfReals(Calculation exact) {
-    // Dividing by one rounds to 15 digits.
-    String head = exact.asDecimal().apply("/", Calculation.constant(BigDecimal.ONE)).call();
-    Calculation rest = exact.apply("-", Calculation.ofDigits(head));
-    return List.of(
-        exact.ifLong(head), exact.ifLong("CAST(" + rest.unrounded("digits") + " AS REAL)", "0"));
-  }
-
-  /** Returns the one key by which a number sorts, or null during an upgrade. */
-  public @Nullable String key(Operand value) {
-    return context.site().dialect().isInUpgrade()
-        ? null
-        : TypeMarker.around(
-            context.longDecimals().call(Calculation.of(value), "key"), SqlType.TEXT);
+  /** Returns the one key by which a number sorts. */
+  public String key(Operand value) { return TypeMarker.around(Calculation.of(value).callFor("key"), SqlType.TEXT);
   }
 
   /**
@@ -226,12 +210,11 @@ public final class DecimalOrder {
 
   private List<String> ordered(Operand value, boolean hasRows) {
     if (!hasRows) {
-      String key = value.is(Kind.NULL) ? null : key(value);
-      return List.of(key == null ? value.sql() : key);
+      return List.of(value.is(Kind.NULL) ? value.sql() : key(value));
     } else if (value.isLong()) {
       return pair(value, Calculation.of(value));
     }
-    return List.of(value.sql(), context.site().dialect().isInUpgrade() ? "0" : "''");
+    return List.of(value.sql(),  "''");
   }
 
   /**

@@ -30,8 +30,7 @@ public final class DecimalTexts {
       return withScale(value);
     } else if (node != null
         && value.type().scale() < 0
-        && hasKnownScale(node, !context.site().dialect().roundsQuotients())
-        && !context.site().dialect().isInUpgrade()
+        && hasKnownScale(node)
         && (value.calculation() != null || value.literal() != null)
         && !value.isVolatile()) {
       return Calculation.of(value).callFor("text");
@@ -59,12 +58,12 @@ public final class DecimalTexts {
   }
 
   /** Whether a formula gives a value the scale that it has in PostgreSQL. */
-  private static boolean hasKnownScale(Bound value, boolean hasExactAverages) {
+  private static boolean hasKnownScale(Bound value) {
     Bound node = value.ungrouped();
     if (node.is(Form.ARITHMETIC) || node.is(Form.SIGN)) {
-      return node.operands().stream().allMatch(each -> hasKnownScale(each, hasExactAverages));
+      return node.operands().stream().allMatch(DecimalTexts::hasKnownScale);
     }
-    SqlType type = hasExactAverages && node.isCallOf("avg") ? node.operand(0).type() : node.type();
+    SqlType type =  node.isCallOf("avg") ? node.operand(0).type() : node.type();
     return node.literal() instanceof Number
         || (type.isNumber() && type.scale() >= 0 && !type.hasMixedScale());
   }

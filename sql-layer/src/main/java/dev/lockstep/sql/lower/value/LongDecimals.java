@@ -23,8 +23,7 @@ import java.util.List;
  * Gives each decimal that may be long its {@linkplain Operand#wide wide form}. A place that can
  * take all digits asks for that form. Any other gets a number or an error, and so never misreads a
  * text.
- *
- * <p>During an upgrade, the SQL calls only the functions that all replicas have.
+ 
  */
 public final class LongDecimals {
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
@@ -43,12 +42,7 @@ public final class LongDecimals {
 
   /** Whether all computed decimals keep their digits at a site. */
   public static boolean areKeptAt(Site site) {
-    if (site.isStored()) {
-      return false;
-    }
-    return site.dialect().isInUpgrade()
-        ? site.destination() == Destination.STATEMENT
-        : site.destination() != Destination.TABLE;
+    return !site.isStored() && site.destination() != Destination.TABLE;
   }
 
   /**
@@ -56,7 +50,7 @@ public final class LongDecimals {
    * has the SQL of earlier releases, which other programs can evaluate.
    */
   public static boolean areKeptAt(Site site, Bound node) {
-    return areKeptAt(site) || (!site.dialect().isInUpgrade() && readsWideColumn(node));
+    return areKeptAt(site) || readsWideColumn(node);
   }
 
   /** Whether an expression has a column, or a lowered part, that may hold long values. */
@@ -66,13 +60,9 @@ public final class LongDecimals {
             && (part.meaning() instanceof Reference || part.meaning() instanceof Meaning.Lowered));
   }
 
-  private boolean isInUpgrade() {
-    return context.site().dialect().isInUpgrade();
-  }
-
   /** Takes SQL that gives a value as columns of its type hold it. */
   public Operand ofStored(Operand stored) {
-    if (!stored.type().isWide() || (isInUpgrade() && !areKeptAt(context.site()))) {
+    if (!stored.type().isWide() ) {
       return stored;
     }
     Bound node = stored.node();
@@ -125,8 +115,7 @@ public final class LongDecimals {
         calculation != null
             && calculation.type().hasManyDigits()
             && areKeptAt(context.site(), value.bound())
-            && !(value.isQuotient() && context.site().dialect().roundsQuotients())
-            && !(isInUpgrade() && value.isVolatile())
+            
             && !mayBeIndexed(value.bound(), calculation);
     return isKept ? withAllDigits(value) : value;
   }
@@ -156,25 +145,7 @@ public final class LongDecimals {
     return value.withWide(TypeMarker.aroundWide(sql, value.type()));
   }
 
-  private String wide(Calculation exact) {
-    String slow = call(exact, "value");
-    if (isInUpgrade()) {
-
-      slow =
-          ("CASE WHEN length(trim(replace(%1$s, '.', ''), '-0')) > %2$s"
-                  + " AND CAST(CAST(%1$s AS INTEGER) AS TEXT) <> %1$s"
-                  + " THEN %1$s ELSE lockstep_number('d', %1$s) END")
-              .formatted(exact.unrounded("digits"), Decimals.DIGITS_MAX);
-    }
-    return TypeMarker.aroundWide(exact.ifLong(slow), exact.type());
-  }
-
-  /** Returns a call of {@code lockstep_exact()} that rounds what the client expects rounded. */
-  String call(Calculation exact, String ending) {
-    boolean rounds =
-        context.site().dialect().roundsQuotients()
-            && (exact.type().scale() < 0 || exact.formula().contains("q"));
-    return exact.callFor(rounds ? "rounded " + ending : ending);
+  private static String wide(Calculation exact) { return TypeMarker.aroundWide(exact.ifLong(exact.callFor("value")), exact.type());
   }
 
   /**
@@ -202,8 +173,8 @@ public final class LongDecimals {
 
   /** Returns a result of a query as a column of the given type holds it. */
   public Operand asResult(Operand value, SqlType type) {
-    boolean staysRounded = isInUpgrade() && type.scale() < 0 && value.column() == null;
-    if (!value.isLong() || !type.isWide() || staysRounded) {
+    
+    if (!value.isLong() || !type.isWide() ) {
       return value.withWide(null);
     }
     return value.otherForms() instanceof PlainSum sum
@@ -255,7 +226,7 @@ public final class LongDecimals {
     boolean wasRounded =
         original.isLong()
             && original.type().scale() < 0
-            && !isInUpgrade()
+            
             && !isTableColumn(original)
             && (original.node() == null
                 || original
@@ -287,7 +258,7 @@ public final class LongDecimals {
     }
 
     return value.with(
-        TypeMarker.aroundWide(exact.ifLongOrWhole(call(exact, "value")), value.type()),
+        TypeMarker.aroundWide(exact.ifLongOrWhole(exact.callFor("value")), value.type()),
         exact.type());
   }
 }

@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a bound {@code Float} and its literal one value in a REAL column, for a client with {@code
- * literalFloats}. The Float is stored as the literal is. Other clients store it widened, so a
+ * Makes a bound {@code Float} and its literal one value in a REAL column. The Float is stored as the literal is. Keys and older rows hold it widened, so a
  * constant that is compared with such a column matches both {@link FloatForms}.
  */
 public record SingleReals(Context context) {
@@ -32,10 +31,9 @@ public record SingleReals(Context context) {
 
   private boolean apply() {
     Site site = context.site();
-    return site.catalog().options().literalFloats()
-        && site.destination() == Site.Destination.STATEMENT
+    return  site.destination() == Site.Destination.STATEMENT
         && !site.isStored()
-        && !site.dialect().isInUpgrade();
+        ;
   }
 
   /**

@@ -60,7 +60,7 @@ public final class Zones {
         && SqlType.of(array.element()).hasZone()
         && site.destination() != Site.Destination.TABLE
         && !site.isStored()
-        && !site.dialect().isInUpgrade();
+        ;
   }
 
   /** Returns SQL for an array whose items are those that a client sees. */

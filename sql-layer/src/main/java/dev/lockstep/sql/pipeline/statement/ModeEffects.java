@@ -100,7 +100,7 @@ public record ModeEffects(
         originalSql, parameters, checks, kept, oneTimeWarnings, resultTypes, description, rules);
   }
 
-  /** Returns a column with the label and type that the client's dialect gives it. */
+  /** Returns a column with the label and type that PostgreSQL gives it. */
   public ColumnInfo shown(List<ColumnInfo> compiled, int index) {
     ColumnInfo column = compiled.get(index);
     if (!description.hasLabels() || description.columns().size() != compiled.size()) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.pipeline.statement;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import java.util.List;
 
 /**
@@ -8,11 +7,11 @@ import java.util.List;
  *
  * @param runs whether the statement runs, as with ANALYZE
  * @param verbose whether the plan shows the SQL that SQLite gets
- * @param dialect that of the client, who would create the recommended indexes
+ 
  * @param tables the tables that the statement itself names
  */
 public record PlanRequest(
-    boolean runs, boolean verbose, Format format, ClientDialect dialect, List<TableRead> tables) {
+    boolean runs, boolean verbose, Format format,  List<TableRead> tables) {
   /** What the analysed text has in front of the statement. */
   public static final String PREFIX = "EXPLAIN QUERY PLAN ";
 

@@ -57,7 +57,7 @@ public final class BlockUnroller {
 
   /** Whether a block has nothing but DDL and EXECUTE that a program could not run. */
   public static boolean canUnroll(Routine block, Namespace namespace) {
-    return (namespace.options().dialect().isInUpgrade() || !dependsOnSteps(block, namespace))
+    return !dependsOnSteps(block, namespace)
         && block.body().flattened().stream()
             .filter(Stepwise::isNeededBy)
             .allMatch(each ->

@@ -93,10 +93,7 @@ public final class DefinitionFolding {
     new SiteFinder().statement(statement.tree());
     if (sites.isEmpty()) {
       return statement.sql();
-    } else if (catalog.dialect().isInUpgrade()) {
-      throw Refusal.unsupported(
-          "a function of your own in a table or index needs data format 6; upgrade all nodes");
-    }
+    } 
     EditedText text = new EditedText(statement.sql());
     Map<String, SqlType> columns = columnTypes();
     for (Site site : sites) {

@@ -270,14 +270,7 @@ public final class FunctionFolding {
   private void keepLabel(QueryTree.Output output, EditedText text, boolean isClients) {
     // In a body, the resolution of variables has given all labels that matter.
     if (isClients) {
-      Expression value = output.expression().ungrouped();
-      String label =
-          value.form() == Form.CALL
-              ? QualifiedName.localPart(value.name())
-              : text.original(output.span());
-      if (catalog.dialect().isPostgresql()) {
-        label = PostgresLabels.of(output);
-      }
+      String label = PostgresLabels.of(output);
       text.replace(output.span(), text.current(output.span()) + " AS " + SqlNames.quoted(label));
     }
   }

@@ -114,12 +114,8 @@ final class BodyCompiler {
   private boolean leavesToSteps(PlStatement statement) {
     if (routine.isTriggerFunction() || !Stepwise.isNeededBy(statement)) {
       return false;
-    } else if (!Stepwise.isNeededBy(routine, unit.namespace)) {
-      code.fail(Stepwise.NEEDS_DIALECT);
-      return true;
-    }
-    boolean isInUpgrade = unit.catalog.dialect().isInUpgrade();
-    code.raise(Refusal.UNSUPPORTED, isInUpgrade ? Stepwise.NEEDS_UPGRADE : Stepwise.OUT_OF_PLACE);
+    } 
+    code.raise(Refusal.UNSUPPORTED,  Stepwise.OUT_OF_PLACE);
     unit.program.needsSteps = true;
     code.isOnlyFallback = true;
     return true;

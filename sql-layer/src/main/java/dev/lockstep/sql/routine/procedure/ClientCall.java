@@ -101,13 +101,7 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
     for (QueryTree.Output output : select.outputs()) {
       if (output.alias() == null && select.from().isEmpty() && !select.isValues()) {
         String value = output.span().in(sql);
-        String label =
-            output.expression().form() == Form.CALL
-                ? QualifiedName.localPart(output.expression().name())
-                : value;
-        if (catalog.dialect().isPostgresql()) {
-          label = PostgresLabels.of(output);
-        }
+        String label = PostgresLabels.of(output);
         text.replace(output.span(), value + " AS " + SqlNames.quoted(label));
       }
     }

@@ -46,7 +46,7 @@ public record DeferredFiring(Catalog catalog, StatementTranslator translator) {
                 each.kind().isDeferrable()
                     && catalog.routines().triggersOf(each.table()).contains(each))
             .toList();
-    if (triggers.isEmpty() && (!command.endsTransaction() || catalog.dialect().isInUpgrade())) {
+    if (triggers.isEmpty() && !command.endsTransaction()) {
       return null;
     }
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);

@@ -220,8 +220,8 @@ public final class ProgramCompiler {
         code,
         parts.stream().map(this::withCostOfRepetition).toList(),
         new RequiredRights(rights, 0),
-        // Until all members can apply such a call, its program runs as in earlier versions.
-        needsSteps && !code.hasAnswer() && !catalog.dialect().isInUpgrade());
+        
+        needsSteps && !code.hasAnswer() );
   }
 
   /**

@@ -29,14 +29,6 @@ public final class Stepwise {
       "a routine with DDL, EXECUTE, SET, LOCK, a cursor or a WITH that writes cannot run here; call"
           + " it by CALL or SELECT f() alone, on a connection that may write";
 
-  /** The same error during an upgrade, when no call runs as steps yet. */
-  static final String NEEDS_UPGRADE =
-      "a routine with EXECUTE, set_config or a WITH that writes is available when all members run"
-          + " a version that can run it";
-
-  /** The error of a program that reaches a statement which only newer clients get as a step. */
-  static final String NEEDS_DIALECT = "a routine with EXECUTE needs dialect=postgresql15";
-
   public static final String SET_CONFIG = "set_config";
 
   private static final Set<String> QUERIES_AND_CHANGES =
@@ -96,22 +88,7 @@ public final class Stepwise {
       return false;
     }
     Set<String> called = calledIn(routine.source(), caller.inside(routine), visited);
-    return staysProgram(routine, caller)
-        ? called.stream().anyMatch(name -> !name.equals(SET_CONFIG))
-        : !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
-  }
-
-  /**
-   * Whether a routine's own statements are no reason for steps, because the client may rely on
-   * 0.4.0. That version ran a routine with EXECUTE as a program, which is faster and lacks the
-   * limits of a transaction. It accepted no other routine that needs steps.
-   */
-  private static boolean staysProgram(Routine routine, Namespace caller) {
-    return caller.options().mayBeOfReleasedUrl()
-        && routine.kind() != Routine.Kind.DO
-        && routine.body().flattened().stream()
-            .anyMatch(
-                each -> each instanceof PlStatement.Sql sql && sql.keyword().equals("EXECUTE"));
+    return  !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
   }
 
   /** Whether a text calls a routine that needs steps. */

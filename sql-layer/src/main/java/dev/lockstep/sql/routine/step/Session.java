@@ -143,7 +143,7 @@ final class Session {
 
   /** Applies a change, or returns false if the setting is one that a node judges. */
   boolean set(Settings.Change change) throws StatementException {
-    if (!lookUp((catalog, translator) -> change.hasEffect(catalog.options()))) {
+    if (!change.hasEffect()) {
       return false;
     } else if (change.name().startsWith("lockstep.")) {
       throw Refusal.unsupported("a routine cannot change " + change.name());

@@ -65,10 +65,7 @@ record Settings(Map<String, String> values, Set<String> lasting) {
     }
 
     /** Whether the setting changes results. A node judges all others as it does for a client. */
-    boolean hasEffect(ClientOptions options) {
-      return name.contains(".")
-          || (name.equals(SearchPath.SETTING) && options.realSchemas())
-          || (name.equals(TIME_ZONE) && options.dialect().isPostgresql());
+    boolean hasEffect() { return name.contains(".") || name.equals(SearchPath.SETTING) || name.equals(TIME_ZONE);
     }
   }
 

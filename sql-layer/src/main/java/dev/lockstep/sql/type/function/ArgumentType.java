@@ -56,7 +56,7 @@ public record ArgumentType(String name) {
       return resolve(domain.baseType(), catalog);
     }
     return written.matches("(?i)name|macaddr|xml")
-            || (written.matches("(?i)inet|cidr") && catalog.dialect().isInUpgrade())
+            
         ? SqlType.TEXT
         : SqlType.of(TypeNames.resolve(written, catalog)).declaredAs(written);
   }

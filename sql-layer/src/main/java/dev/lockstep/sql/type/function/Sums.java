@@ -19,9 +19,6 @@ final class Sums {
   /** The most places of a {@link LongDecimals.PlainSum}, which then reaches 9 × 10^14. */
   private static final int SMALL_SCALE_MAX = 4;
 
-  /** Bounds the SQL of nested sums, whose limbs multiply. */
-  private static final int TERM_CHARACTERS_MAX = 10_000;
-
   private Sums() {}
 
   /** As in PostgreSQL, the sum of BIGINTs is a decimal, and that of smaller integers a BIGINT. */
@@ -54,7 +51,7 @@ final class Sums {
     }
     Calculation inUnits = plain.calculation();
     if (term.type().scale() < 0 || term.is(Kind.INTEGER)) {
-      return (term.isLong() && !isInUpgrade(call) ? Arithmetic.write(call, total) : plain)
+      return (term.isLong() ? Arithmetic.write(call, total) : plain)
           .with(total);
     } else if (inUnits == null || term.type().scale() > SMALL_SCALE_MAX || hasWideTerms(call)) {
       return Arithmetic.write(call, total);
@@ -65,23 +62,13 @@ final class Sums {
   /** Returns null if the plain sum will do. */
   private static @Nullable Calculation exactTotal(Call call) throws StatementException {
     Operand term = call.argument(0);
-    if (isInUpgrade(call)) {
-      Calculation rounded =
-          term.otherForms() instanceof Quotient.Rounded form
-              ? form.calculation()
-              : Calculation.of(term);
-      return needsLimbs(call) ? Limbs.sum(call, rounded) : null;
-    }
+    
     boolean isExact =
         call.type().is(Kind.DECIMAL)
             && LongDecimals.areKeptAt(call.site(), call.node())
             && (term.isLong() || !term.isQuotient())
-            && !Limbs.fitsOne(Calculation.of(term));
+            && !WideSums.isSmall(Calculation.of(term));
     return isExact ? new WideSums(call).total() : null;
-  }
-
-  private static boolean isInUpgrade(Call call) {
-    return call.site().dialect().isInUpgrade();
   }
 
   /** Whether the units of a term are no help for some of the values that a column may hold. */
@@ -93,18 +80,6 @@ final class Sums {
                 && !part.is(Form.ARITHMETIC)
                 && !part.is(Form.SEARCHED_CASE)
                 && !part.is(Form.SIMPLE_CASE));
-  }
-
-  private static boolean needsLimbs(Call call) throws StatementException {
-    Operand term = call.argument(0);
-    Calculation calculation = Calculation.of(term);
-    return LongDecimals.areKeptAt(call.site())
-        && call.type().is(Kind.DECIMAL)
-        && (term.type().scale() >= 0 || (term.calculation() != null && !term.isQuotient()))
-        && !Limbs.fitsOne(calculation)
-        && !call.application().options().distinct()
-        && !call.keep().isVolatile()
-        && calculation.call().length() <= TERM_CHARACTERS_MAX;
   }
 
   private static Operand plainSum(Call call) throws StatementException {
@@ -156,12 +131,8 @@ final class Sums {
   /** Whether an average is the quotient of the exact sum and the count. */
   private static boolean isAverageExact(Call call) throws StatementException {
     Operand term = call.argument(0);
-    boolean wantsDigits =
-        !call.site().dialect().roundsQuotients()
-            || (term.type().scale() >= 0 && hasWideTerms(call));
-    return wantsDigits
-        && (term.is(Kind.INTEGER) || term.is(Kind.DECIMAL))
-        && !isInUpgrade(call)
+    return  (term.is(Kind.INTEGER) || term.is(Kind.DECIMAL))
+        
         && LongDecimals.areKeptAt(call.site(), call.node())
         && !call.keep().isVolatile();
   }

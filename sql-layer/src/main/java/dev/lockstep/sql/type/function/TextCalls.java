@@ -50,7 +50,7 @@ final class TextCalls {
             || (call.argument(1).literal() instanceof String old && !old.isEmpty());
     return isRight
             || call.site().isStored()
-            || !call.site().dialect().isPostgresql()
+            
             || !replacement.isRepeatable()
         ? replaced
         : call.marked(

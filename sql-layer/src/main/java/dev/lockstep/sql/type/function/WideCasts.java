@@ -21,7 +21,7 @@ final class WideCasts {
     Bound value = cast.operand(0);
     boolean isWide =
         narrow.widened().isWide()
-            && !cast.site().dialect().isInUpgrade()
+            
             && LongDecimals.areKeptAt(cast.site(), value)
             && !isAlwaysShort(value, narrow);
     return isWide ? narrow.widened() : narrow;

@@ -17,13 +17,13 @@ final class WideExtremes {
   static boolean areNeeded(Call call, List<Operand> values) {
     return call.node().type().isWide()
         && values.stream().anyMatch(Operand::isLong)
-        && !call.site().dialect().isInUpgrade();
+        ;
   }
 
   /** SQLite compares the short values as they are, and the long ones by their keys. */
   static Operand ofRows(Call call, Operand value) throws StatementException {
     DecimalOrder order = call.context().decimalOrder();
-    String key = Objects.requireNonNull(order.key(value));
+    String key = order.key(value);
     Calculation calculation = Calculation.of(value);
     String name = call.node().name();
     String sql = "lockstep_decimal_of_key(%s)".formatted(call.aggregate(name, key, null));

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * units of the small terms. Java adds the others.
  */
 final class WideSums {
+ private static final int SMALL_DIGITS_MAX = 10;
+
+
   /** SQLite can add 90 million terms whose units have this many digits. */
   private static final int SMALL_DIGITS = 11;
 
@@ -57,7 +60,7 @@ final class WideSums {
     String units = calculation.units();
     if (units == null || call.application().options().distinct() || call.keep().isVolatile()) {
       return Calculation.ofWide(inJava(null), type, false);
-    } else if (Limbs.fitsOne(calculation)) {
+    } else if (isSmall(calculation)) {
       return joined(type, List.of(call.aggregate("sum", units, null)), null);
     }
     Product product = type.scale() <= SMALL_SCALE_MAX ? product() : null;
@@ -111,12 +114,17 @@ final class WideSums {
     return Calculation.of(Operand.of(sql, SqlType.COUNT));
   }
 
+  /** Whether a term's units are so few that SQLite's {@code sum} has room for their total. */
+  static boolean isSmall(Calculation term) {
+    return term.units() != null && !term.mayOverflow() && term.type().precision() <= SMALL_DIGITS_MAX;
+  }
+
   private String inJava(@Nullable String condition) throws StatementException {
-    boolean rounds = term.type().scale() < 0 && call.site().dialect().roundsQuotients();
+    
     String sql = call.conversions().withoutOverflow(term).exact().sql();
-    ShortQuotient quotient = rounds ? null : ShortQuotient.of(term, call.context());
+    ShortQuotient quotient =  ShortQuotient.of(term, call.context());
     return call.aggregate(
-        rounds ? "lockstep_decimal_rounded_sum_agg" : "lockstep_decimal_sum_agg",
+         "lockstep_decimal_sum_agg",
         quotient == null ? sql : quotient.either(quotient.value(), sql),
         condition);
   }

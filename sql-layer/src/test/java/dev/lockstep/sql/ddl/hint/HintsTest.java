@@ -3,7 +3,6 @@ package dev.lockstep.sql.ddl.hint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;

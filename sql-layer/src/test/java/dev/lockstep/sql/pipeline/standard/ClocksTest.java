@@ -2,7 +2,6 @@ package dev.lockstep.sql.pipeline.standard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;

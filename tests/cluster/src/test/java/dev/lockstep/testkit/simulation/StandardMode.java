@@ -6,7 +6,6 @@ import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;

@@ -8,7 +8,6 @@ import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;

@@ -2,7 +2,6 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.SearchPath;

@@ -2,7 +2,6 @@ package dev.lockstep.testkit.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;

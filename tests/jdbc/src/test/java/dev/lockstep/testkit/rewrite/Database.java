@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.rewrite;
 
-import dev.lockstep.sql.catalog.ClientDialect;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.StatementRanges;
