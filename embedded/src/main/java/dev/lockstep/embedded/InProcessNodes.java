@@ -9,7 +9,7 @@ public final class InProcessNodes implements EmbeddedNodes {
   public InProcessNodes() {}
 
   @Override
-  public Address open(String place) throws SQLException {
-    return NodeRegistry.INSTANCE.open(place);
+  public Address open(String place, boolean sqliteMode) throws SQLException {
+    return NodeRegistry.INSTANCE.open(place, sqliteMode);
   }
 }

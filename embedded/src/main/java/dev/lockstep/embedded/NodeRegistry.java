@@ -80,15 +80,16 @@ final class NodeRegistry {
   /**
    * Returns the address of the node for a data location, starting the node if necessary.
    *
+   * @param sqliteMode whether a database that is founded now gets SQLite's kind
    * @throws SQLException 08001 if the node fails to start; its resources are released then
    */
-  synchronized Address open(String place) throws SQLException {
+  synchronized Address open(String place, boolean sqliteMode) throws SQLException {
     boolean inMemory = place.startsWith(MEMORY);
     Path directory = inMemory ? null : directory(place);
     String key = inMemory ? place : directory.toString();
     Running running = nodes.get(key);
     if (running == null) {
-      running = start(place, directory);
+      running = start(place, directory, sqliteMode);
       nodes.put(key, running);
       checkNodes();
     }
@@ -118,13 +119,16 @@ final class NodeRegistry {
     }
   }
 
-  private static Running start(String place, Path directory) throws SQLException {
+  private static Running start(String place, Path directory, boolean sqliteMode)
+      throws SQLException {
     Path temporary = null;
     try {
       if (directory == null) {
         temporary = Files.createTempDirectory("lockstep-memory-");
       }
-      NodeConfig config = EmbeddedDirectory.in(directory == null ? temporary : directory);
+      NodeConfig config =
+          EmbeddedDirectory.in(directory == null ? temporary : directory)
+              .withStandardMode(!sqliteMode);
       Running running = new Running(LockstepNode.start(config), config, temporary);
       LOG.info("the embedded node of {} runs", place);
       return running;

@@ -74,7 +74,7 @@ class EmbeddedNodeIT {
     Path real = Files.createDirectory(directory.resolve("real"));
     Path link = Files.createSymbolicLink(directory.resolve("link"), real);
     String url = "jdbc:lockstep:embedded:" + link.resolve("data");
-    execute(url, "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
+    execute(url, "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1)");
     assertThat(sum(url)).isEqualTo(1);
     assertThat(NodeRegistry.INSTANCE.count()).isEqualTo(1);
   }
@@ -83,8 +83,9 @@ class EmbeddedNodeIT {
   void furtherDatabaseKeepsTheNodeRunningAndOutlivesIt() throws Exception {
     String billing = url() + "?database=billing";
     assertThatThrownBy(() -> sum(billing)).hasFieldOrPropertyWithValue("SQLState", "3D000");
-    execute(url(), "CREATE DATABASE billing", "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
-    execute(billing, "CREATE TABLE t (a)", "INSERT INTO t VALUES (7)");
+    execute(
+        url(), "CREATE DATABASE billing", "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1)");
+    execute(billing, "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (7)");
     NodeRegistry.INSTANCE.stopAll();
 
     try (Connection connection = DriverManager.getConnection(billing)) {
@@ -96,8 +97,26 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  void firstUrlChoosesTheKindForGood() throws Exception {
+    String memory = "jdbc:lockstep:embedded:memory:kind";
+    assertThat(kindOf(memory)).isEqualTo("standard");
+    assertThatThrownBy(() -> kindOf(memory + "?sqlMode=sqlite"))
+        .hasFieldOrPropertyWithValue("SQLState", "55000");
+
+    assertThat(kindOf(url() + "?sqlMode=sqlite")).isEqualTo("sqlite");
+    NodeRegistry.INSTANCE.stopAll();
+    assertThat(kindOf(url())).isEqualTo("sqlite");
+  }
+
+  private static String kindOf(String url) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url)) {
+      return connection.getClientInfo("sqlMode");
+    }
+  }
+
+  @Test
   void dataOutlivesTheNode() throws Exception {
-    execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1), (2)");
+    execute(url(), "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1), (2)");
     NodeRegistry.INSTANCE.stopAll();
     assertThat(NodeRegistry.INSTANCE.count()).isZero();
 
@@ -124,7 +143,7 @@ class EmbeddedNodeIT {
   /** The procedure of docs/guides/EMBEDDED.md. */
   @Test
   void embeddedNodeBecomesOneOfThree() throws Exception {
-    execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
+    execute(url(), "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1)");
     NodeRegistry.INSTANCE.stopAll();
 
     NodeConfig embedded = KnownCluster.stored(directory.resolve("data").resolve("node"));
@@ -174,7 +193,7 @@ class EmbeddedNodeIT {
 
   @Test
   void nodeOfItsOwnServesTheDirectory() throws Exception {
-    execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
+    execute(url(), "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1)");
     NodeRegistry.INSTANCE.stopAll();
 
     NodeConfig config = KnownCluster.stored(directory.resolve("data").resolve("node"));
@@ -194,7 +213,7 @@ class EmbeddedNodeIT {
   @Test
   void onlyThoseWhoKnowItsSecretUseANewNode() throws Exception {
     Path data = directory.resolve("data");
-    execute(url() + "?user=whoever&password=whatever", "CREATE TABLE t (a)");
+    execute(url() + "?user=whoever&password=whatever", "CREATE TABLE t (a INTEGER)");
     String stranger = byPort(data);
     assertThatThrownBy(() -> execute(stranger, "INSERT INTO t VALUES (1)"))
         .isInstanceOf(SQLException.class)
@@ -214,7 +233,7 @@ class EmbeddedNodeIT {
 
   @Test
   void otherNodesDoNotReachANewNode() throws Exception {
-    execute(url(), "CREATE TABLE t (a)");
+    execute(url(), "CREATE TABLE t (a INTEGER)");
     assertThat(
             EmbeddedDirectory.in(directory.resolve("data"))
                 .security()
@@ -227,7 +246,7 @@ class EmbeddedNodeIT {
   void usersOfTheDatabaseLogInAsThemselves() throws Exception {
     try (Connection early = DriverManager.getConnection(url() + "?user=boss&password=first");
         Statement statement = early.createStatement()) {
-      statement.execute("CREATE TABLE t (a)");
+      statement.execute("CREATE TABLE t (a INTEGER)");
       statement.execute("CREATE USER boss SUPERUSER PASSWORD 'first'");
       statement.execute("CREATE USER clerk PASSWORD 'second'");
       // By now as the user whom it has named from the beginning.
@@ -244,7 +263,7 @@ class EmbeddedNodeIT {
   @Test
   void directoryThatWasOpenStaysSoUntilItIsToldOtherwise() throws Exception {
     Path data = directory.resolve("data");
-    execute(url(), "CREATE TABLE t (a)");
+    execute(url(), "CREATE TABLE t (a INTEGER)");
     NodeRegistry.INSTANCE.stopAll();
     writeAccess(data, "");
     execute(url(), "INSERT INTO t VALUES (1)");
@@ -282,7 +301,7 @@ class EmbeddedNodeIT {
     try (HikariDataSource pool = new HikariDataSource(config);
         Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t (a)");
+      statement.execute("CREATE TABLE t (a INTEGER)");
       execute("jdbc:lockstep:embedded:" + directory + "/other/../data", "INSERT INTO t VALUES (7)");
       assertThat(sum(url())).isEqualTo(7);
       assertThat(NodeRegistry.INSTANCE.count()).isEqualTo(1);
@@ -291,8 +310,14 @@ class EmbeddedNodeIT {
 
   @Test
   void memoryIsSharedByNameAndGoneAtTheEnd() throws Exception {
-    execute("jdbc:lockstep:embedded:memory:one", "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
-    execute("jdbc:lockstep:embedded:memory:two", "CREATE TABLE t (a)", "INSERT INTO t VALUES (2)");
+    execute(
+        "jdbc:lockstep:embedded:memory:one",
+        "CREATE TABLE t (a INTEGER)",
+        "INSERT INTO t VALUES (1)");
+    execute(
+        "jdbc:lockstep:embedded:memory:two",
+        "CREATE TABLE t (a INTEGER)",
+        "INSERT INTO t VALUES (2)");
     assertThat(sum("jdbc:lockstep:embedded:memory:one")).isEqualTo(1);
     assertThat(sum("jdbc:lockstep:embedded:memory:two")).isEqualTo(2);
 
@@ -308,7 +333,7 @@ class EmbeddedNodeIT {
     NodeRegistry registry = NodeRegistry.INSTANCE;
     try (Connection connection = DriverManager.getConnection(url());
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t (a)");
+      statement.execute("CREATE TABLE t (a INTEGER)");
       registry.stopUnused(System.nanoTime() + A_WHILE_NANOS);
       statement.execute("INSERT INTO t VALUES (1)");
       assertThat(registry.count()).isEqualTo(1);
@@ -351,7 +376,7 @@ class EmbeddedNodeIT {
     private Holder() {}
 
     public static void main(String[] args) throws Exception {
-      execute(args[0], "CREATE TABLE t (a)", "INSERT INTO t VALUES (5)");
+      execute(args[0], "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (5)");
       try (Connection connection = DriverManager.getConnection(args[0])) {
         System.out.println("open");
         TimeUnit.MINUTES.sleep(10);

@@ -13,19 +13,11 @@ public interface EmbeddedNodes {
    * this call and after its last connection closes.
    *
    * @param place a directory, or {@code memory:} and a name
+   * @param sqliteMode whether a database that is founded now gets SQLite's kind
    * @throws SQLException 08001 if the node cannot be started; the message says how to fix the
    *     problem
    */
-  Address open(String place) throws SQLException;
-
-  /**
-   * Like {@link #open(String)}.
-   *
-   * @param sqliteMode whether a database that is founded now gets SQLite's kind
-   */
-  default Address open(String place, boolean sqliteMode) throws SQLException {
-    return open(place);
-  }
+  Address open(String place, boolean sqliteMode) throws SQLException;
 
   /**
    * The connection details of an embedded node.

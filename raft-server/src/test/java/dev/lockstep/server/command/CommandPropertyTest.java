@@ -23,12 +23,13 @@ final class CommandPropertyTest {
           CommandTest.CHECKPOINT,
           CommandTest.FIX_CONTENT,
           CommandTest.RENEW,
+          CommandTest.FOUND,
           new RecordHistory("shop", History.of("a").recovered("b", 7)),
           new UploadPart("shop", 7, 300, new byte[] {1, 2, 3}),
           new BuildIndex("shop", BuildIndex.Step.START, 0, 1, "CREATE INDEX i ON t (a)"),
           new RestoreUpload("shop", 7, 303, true, 9));
 
-  private static final int LAST_COMMAND = 9;
+  private static final int LAST_COMMAND = 11;
 
   @Property
   void randomBytesAreRefused(@ForAll @Size(max = 200) byte[] bytes, @ForAll CommandType type) {

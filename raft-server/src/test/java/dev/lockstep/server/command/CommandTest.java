@@ -23,7 +23,9 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.value.Collation;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -58,6 +60,12 @@ final class CommandTest {
   static final Checkpoint CHECKPOINT = new Checkpoint("shop", new byte[] {1, 2}, 300, 5);
   static final RenewSession RENEW = new RenewSession("shop", SESSION, 1_000);
   static final FixContent FIX_CONTENT = new FixContent("shop");
+  static final FoundDatabase FOUND =
+      new FoundDatabase(
+          "shop",
+          7,
+          new RandomKey(new byte[RandomKey.BYTES]),
+          new EmptyDatabase(true, new Collation("de")));
   static final ExecuteCommand EXECUTE =
       new ExecuteCommand("shop", SESSION, 5, 1_000, -2, true, List.of(INSERT));
   static final TransactionCommand TRANSACTION =
@@ -76,6 +84,7 @@ final class CommandTest {
   @Test
   void commandsHaveFixedBytes() {
     check(OPEN, "01 01 04 73686f70 " + SESSION_HEX + "e807");
+    check(FOUND, "07 12 04 73686f70 20 " + "00".repeat(32) + " 01 02 6465");
     check(CLOSE, "01 02 04 73686f70 " + SESSION_HEX + "e807");
     check(
         EXECUTE,
@@ -290,11 +299,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 7;
+    entry[0] = 8;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 7; this node reads up to version 6: it needs a newer"
+            "command of format version 8; this node reads up to version 7: it needs a newer"
                 + " Lockstep");
   }
 

@@ -49,7 +49,7 @@ final class ManyStepsTest {
   }
 
   @Test
-  void leaderAcceptsNoMoreStepsThanAllMembersRead() {
+  void leaderAcceptsOverAMillionSteps() {
     assertThat(TransactionLimits.DEFAULT.stepsMax()).isGreaterThan(1_000_000);
   }
 }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -90,6 +91,9 @@ public final class DoctorCommand implements Callable<Integer> {
   /** Each node's report of the peer ports that it can reach. */
   private final Map<String, String> reach = new LinkedHashMap<>();
 
+  /** The statements that would convert the database's old columns. */
+  private final Set<String> conversions = new LinkedHashSet<>();
+
   @Override
   public Integer call() {
     Range.checkTimeout(spec.commandLine(), timeoutMillis);
@@ -156,6 +160,10 @@ public final class DoctorCommand implements Callable<Integer> {
       }
     }
     examinePorts(findings, silent);
+    for (String conversion : conversions) {
+      findings.warning(
+          "column", "an old column keeps its old meaning until you convert it", conversion);
+    }
   }
 
   private void examinePorts(Findings findings, Set<String> silent) {
@@ -179,7 +187,13 @@ public final class DoctorCommand implements Callable<Integer> {
           .certificate()
           .ifPresent(shown -> certificates.shown(member.nodeId(), member.host(), shown));
       members = client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).members();
-      StringBuilder reached = Diagnosis.ask(client).get(Diagnosis.REACH);
+      Map<String, StringBuilder> files = Diagnosis.ask(client);
+      files
+          .getOrDefault(Diagnosis.OLD_COLUMNS, new StringBuilder())
+          .toString()
+          .lines()
+          .forEach(conversions::add);
+      StringBuilder reached = files.get(Diagnosis.REACH);
       if (reached != null) {
         reach.put(member.nodeId(), reached.toString());
       }

@@ -2,21 +2,25 @@ package dev.lockstep.server.node.admin;
 
 import dev.lockstep.protocol.AdminRequest;
 import dev.lockstep.protocol.AdminResponse;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.MetricsCollector;
 import dev.lockstep.server.metrics.RecentOutput;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.sql.file.OldColumns;
+import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
 
 /** Collects diagnostic files about a node. They contain no user data or secrets. */
 public final class Diagnosis {
@@ -31,6 +35,9 @@ public final class Diagnosis {
    * the running digest of results.
    */
   private static final String DIGESTS = "digests.txt";
+
+  /** The name of the diagnostic file that has a line for each of the {@link OldColumns}. */
+  public static final String OLD_COLUMNS = "old-columns.txt";
 
   private Diagnosis() {}
 
@@ -71,18 +78,22 @@ public final class Diagnosis {
       NodeConfig config,
       List<Member> others,
       Map<String, String> status,
-      ResultHistory history,
+      Replica replica,
       Measurements measurements) {
     Map<String, String> files = new LinkedHashMap<>();
     StringBuilder values = new StringBuilder();
     status.forEach((name, value) -> values.append(name).append(": ").append(value).append('\n'));
     files.put("status.txt", values.toString());
     StringBuilder digests = new StringBuilder();
-    history.digests().forEach((index, digest) -> digests.append(index + " " + digest + "\n"));
+    replica
+        .history()
+        .digests()
+        .forEach((index, digest) -> digests.append(index + " " + digest + "\n"));
     files.put(DIGESTS, digests.toString());
     // Secrets are masked by their toString().
     files.put("settings.txt", config.toString().replace(", ", ",\n  ") + "\n");
     files.put(REACH, PeerPorts.report(others));
+    files.put(OLD_COLUMNS, oldColumns(replica));
     files.put("threads.txt", threads());
     files.put("jvm.txt", machine());
     if (measurements instanceof MetricsCollector metrics) {
@@ -90,6 +101,16 @@ public final class Diagnosis {
     }
     files.put("log.txt", RecentOutput.text());
     return files;
+  }
+
+  private static String oldColumns(Replica replica) {
+    try (SqliteReader reader = SqliteReader.open(replica.currentFile())) {
+      return String.join("\n", OldColumns.conversions(reader.connection()));
+    } catch (SQLException | RuntimeException e) {
+      // A damaged state must not cost the other files.
+      LoggerFactory.getLogger(Diagnosis.class).warn("the columns cannot be examined", e);
+      return "";
+    }
   }
 
   private static String threads() {

@@ -130,6 +130,6 @@ final class NodeDescription implements OwnStatus {
 
   @Override
   public Map<String, String> diagnosis() {
-    return Diagnosis.of(config, members.others(), values(), replica.history(), measurements);
+    return Diagnosis.of(config, members.others(), values(), replica, measurements);
   }
 }
