@@ -181,7 +181,7 @@
       <!--
         jraft-core 1.4.1 declares libraries of 2017 to 2023. They are replaced by current ones below; what it
         does not need when it runs is excluded: asm (only an unused replicator option), jsr305 and jmh (compile
-        time), bolt (its stock transport, in whose place lockstep-server has its own).
+        time), bolt and RocksDB (its stock transport and log, in whose place lockstep-server has its own).
       -->
       <dependency>
         <groupId>com.alipay.sofa</groupId>
@@ -207,6 +207,10 @@
           <exclusion>
             <groupId>com.alipay.sofa</groupId>
             <artifactId>bolt</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.rocksdb</groupId>
+            <artifactId>rocksdbjni</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
