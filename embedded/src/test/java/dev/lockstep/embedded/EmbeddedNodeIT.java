@@ -384,6 +384,19 @@ class EmbeddedNodeIT {
     }
   }
 
+  /** RocksDB is no dependency of this module. */
+  @Test
+  void logInRocksDbIsRefusedWithTheRemedy() throws Exception {
+    execute(url(), "SELECT 1");
+    NodeRegistry.INSTANCE.stopAll();
+    Path rocksDb = Files.createDirectory(directory.resolve("data/node/shop/log/log"));
+    Path current = Files.createFile(rocksDb.resolve("CURRENT"));
+
+    assertRefused(url(), "Add the dependency org.rocksdb:rocksdbjni:10.");
+
+    assertThat(current).exists();
+  }
+
   @Test
   void whatCannotBeOpenedIsRefused() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));

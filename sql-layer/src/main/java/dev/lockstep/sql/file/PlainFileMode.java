@@ -5,14 +5,12 @@ import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.ddl.mode.ModeSwitch;
 import dev.lockstep.sql.ddl.source.ExportedCatalog;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
-import dev.lockstep.sql.runtime.value.Collation;
 import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,12 +26,6 @@ import java.util.Map;
  */
 public final class PlainFileMode {
   private PlainFileMode() {}
-
-  /** Creates a plain file without tables, which {@link #restore} gives the chosen mode. */
-  public static void createEmpty(Path file, boolean standardMode, Collation collation)
-      throws SQLException {
-    new EmptyDatabase(standardMode, collation).writeTo(file, FirstFormat.UPGRADE_GUARDS);
-  }
 
   /**
    * Adds a marker view to an exported file, to record that the database uses the standard SQL mode.

@@ -129,8 +129,8 @@ public final class LockstepExtension
   }
 
   /**
-   * Gives all URLs and connections the property {@code dialect=postgresql15}. That includes the
-   * standard mode. Append further properties to a URL with {@code &}.
+   * Gives all URLs and connections the property {@code dialect=postgresql15}, which a database of
+   * PostgreSQL's kind does not need. Append further properties to a URL with {@code &}.
    */
   public LockstepExtension withPostgres15Dialect() {
     urlProperties = "?dialect=postgresql15";

@@ -93,7 +93,8 @@ class LockstepExtensionIT {
       assertThat(rows.getString(1)).isEqualTo("album,albums,artist");
     }
     assertThat(ofFormerTest.isClosed()).isTrue();
-    assertThat(connection.getMetaData().getURL()).startsWith("jdbc:lockstep://");
+    assertThat(connection.getClientInfo("sqlMode")).isEqualTo("standard");
+    assertThat(LOCKSTEP.jdbcUrl()).startsWith("jdbc:lockstep://").doesNotContain("?");
   }
 
   @Nested
