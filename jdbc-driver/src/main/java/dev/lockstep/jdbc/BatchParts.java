@@ -20,6 +20,9 @@ import java.util.List;
  * becomes a part of its own.
  */
 public final class BatchParts {
+  /** The size of a request, unless a single entry is larger. */
+  private static final int PART_BYTES_MAX = 16 << 20;
+
   /**
    * The number of bytes reserved for a request's header. Excludes the statements and the names of
    * generated-key columns.
@@ -45,7 +48,7 @@ public final class BatchParts {
 
   private BatchParts(GeneratedKeys keys) {
     int names = keys.columns().stream().mapToInt(name -> 3 * name.length() + 3).sum();
-    this.bytesMax = Limits.VERSION_1_FRAME_BYTES_MAX - HEADER_BYTES - names;
+    this.bytesMax = PART_BYTES_MAX - HEADER_BYTES - names;
     this.entryBytesMax = Limits.FRAME_BYTES_MAX - HEADER_BYTES - names;
   }
 

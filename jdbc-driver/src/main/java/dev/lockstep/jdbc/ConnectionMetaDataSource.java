@@ -88,11 +88,6 @@ final class ConnectionMetaDataSource implements MetaDataSource {
   }
 
   @Override
-  public boolean hasRoutines() {
-    return isStandardMode();
-  }
-
-  @Override
   public String sqliteVersion() {
     return connection.client().welcome().sqliteVersion();
   }

@@ -67,7 +67,7 @@ final class LockstepConnection extends UnsupportedConnection
     this.settings = settings;
     this.client = client;
 
-    this.moments = settings.momentFormat();
+    this.moments = TimestampGuard.momentFormat(settings, client.welcome());
     this.transactions =
         new SessionTransactions(settings, client, warnings, savepoints::transactionEnded);
     this.clientInfo = new ClientInfo(this);

@@ -4,7 +4,6 @@ import dev.lockstep.jdbc.cache.ResultLayout;
 import dev.lockstep.jdbc.cache.SqlCache;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
-import dev.lockstep.jdbc.result.CalendarShift;
 import dev.lockstep.jdbc.result.ColumnFacts;
 import dev.lockstep.jdbc.result.DependentColumns;
 import dev.lockstep.jdbc.result.LockstepResultSetMetaData;
@@ -35,7 +34,6 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -80,9 +78,6 @@ class LockstepPreparedStatement extends ParameterSetters {
    * depends on the column that it is meant for.
    */
   private boolean dependent;
-
-  /** The indexes of the parameters that a {@link CalendarShift calendar has shifted}. */
-  private final BitSet shifted = new BitSet(0);
 
   LockstepPreparedStatement(LockstepConnection connection, String sql, GeneratedKeys keys)
       throws SQLException {
@@ -165,7 +160,7 @@ class LockstepPreparedStatement extends ParameterSetters {
     if (values.length == 0) {
       return executeBatch(rows.stream().map(row -> new StatementCall(sql)).toList(), keys);
     }
-    return warningOfShift(() -> executeBatch(entries.calls(sql, sent(rows)), keys));
+    return executeBatch(entries.calls(sql, sent(rows)), keys);
   }
 
   private interface Run<T> {
@@ -176,7 +171,7 @@ class LockstepPreparedStatement extends ParameterSetters {
   private <T> T executeOnce(Run<T> execution) throws SQLException {
     if (!needsCasts) {
       try {
-        return warningOfShift(execution);
+        return execution.run();
       } catch (SQLException e) {
         needsCasts = asksForCasts(e);
         if (!needsCasts) {
@@ -187,7 +182,7 @@ class LockstepPreparedStatement extends ParameterSetters {
     String written = sql;
     sql = withCasts();
     try {
-      return warningOfShift(execution);
+      return execution.run();
     } finally {
       sql = written;
     }
@@ -207,25 +202,6 @@ class LockstepPreparedStatement extends ParameterSetters {
   private String withCasts() {
     return ArgumentCasts.in(
         sql, marker -> classes[selection == null ? marker : selection[marker] - 1]);
-  }
-
-  /**
-   * Executes the statement, and warns if a calendar has shifted a TIMESTAMPTZ. The types are asked
-   * for first, so that nothing is left to wait for once a write is applied.
-   */
-  private <T> T warningOfShift(Run<T> execution) throws SQLException {
-    if (shifted.isEmpty()) {
-      return execution.run();
-    }
-    checkOpen();
-    BitSet zoned = CalendarShift.zonedMarkers(lockstepConnection(), sql);
-    T result = execution.run();
-    zoned.stream()
-        .map(marker -> selection == null ? marker + 1 : selection[marker])
-        .filter(shifted::get)
-        .findFirst()
-        .ifPresent(index -> warn(CalendarShift.warning("parameter " + index)));
-    return result;
   }
 
   private List<Object[]> sent(List<Object[]> rows) throws SQLException {
@@ -336,8 +312,8 @@ class LockstepPreparedStatement extends ParameterSetters {
   }
 
   /**
-   * Returns the types of the {@link #given} values. Without PostgreSQL's dialect they have none,
-   * because a type would change the label and the class of a result such as {@code SELECT ?}.
+   * Returns the types of the {@link #given} values. In SQLite's kind they have none, because a type
+   * would change the label and the class of a result such as {@code SELECT ?}.
    */
   private BoundType[] givenTypes() {
     boolean isTyped = moments().hasSessionZone();
@@ -444,9 +420,6 @@ class LockstepPreparedStatement extends ParameterSetters {
     values[index - 1] = value;
     classes[index - 1] = type;
     types[index - 1] = BoundTypes.of(type, value);
-    if (batch.rows().isEmpty()) {
-      shifted.clear(index);
-    }
   }
 
   @Override
@@ -457,10 +430,5 @@ class LockstepPreparedStatement extends ParameterSetters {
   @Override
   final void setTypeOf(int index, Class<?> given) {
     types[index - 1] = BoundTypes.of(given, values[index - 1]);
-  }
-
-  @Override
-  final void noteShift(int index) {
-    shifted.set(index);
   }
 }

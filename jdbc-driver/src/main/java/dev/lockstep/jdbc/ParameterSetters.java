@@ -1,10 +1,8 @@
 package dev.lockstep.jdbc;
 
-import dev.lockstep.jdbc.result.CalendarShift;
 import dev.lockstep.jdbc.result.LockstepArray;
 import dev.lockstep.jdbc.text.ArgumentCasts;
 import dev.lockstep.jdbc.value.BoundTypes;
-import dev.lockstep.jdbc.value.Instants;
 import dev.lockstep.jdbc.value.Moment;
 import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.jdbc.value.Parameters;
@@ -46,9 +44,6 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
 
   /** Like {@link #setType}, with the type that the value has as an instance of a class. */
   abstract void setTypeOf(int index, Class<?> given);
-
-  /** Notes that a {@link CalendarShift calendar has shifted} the value that was just set. */
-  abstract void noteShift(int index);
 
   private void set(int index, Object given) throws SQLException {
     set(index, given, null);
@@ -127,7 +122,9 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
   public void setDate(int index, Date value) throws SQLException {
     set(
         index,
-        moments().hasSessionZone() ? PostgresMoments.of(value) : Parameters.of(value, moments()),
+        moments().hasSessionZone()
+            ? PostgresMoments.of(value, moments())
+            : Parameters.of(value, moments()),
         Date.class);
   }
 
@@ -175,16 +172,8 @@ abstract class ParameterSetters extends UnsupportedPreparedStatement {
     MomentFormat there = moments().in(calendar);
     if (there.hasSessionZone()) {
       set(index, PostgresMoments.of(value, there.zone()), Timestamp.class);
-      return;
-    }
-    Object converted = Parameters.of(value, there);
-    if (!lockstepConnection().isStandardMode()) {
-      set(index, converted);
-      return;
-    }
-    set(index, Instants.withDay(value, converted, there.zone()), Timestamp.class);
-    if (CalendarShift.shifts(calendar, value)) {
-      noteShift(index);
+    } else {
+      set(index, Parameters.of(value, there));
     }
   }
 

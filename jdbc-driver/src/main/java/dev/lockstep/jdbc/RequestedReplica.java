@@ -60,12 +60,22 @@ final class RequestedReplica {
                 "options",
                 "-c TimeZone=UTC"));
     return new ReplicaOptions(
-        ServiceProviders.load(ReplicaProvider.class, "lockstep-replica", "the property replica"),
+        provider(),
         path,
         feed,
         settings.get(ConnectionProperty.REPLICA_IDLE_TIMEOUT),
         settings.get(ConnectionProperty.USER),
         () -> Connector.openUpstream(upstream));
+  }
+
+  private static ReplicaProvider provider() throws SQLException {
+    ReplicaProvider provider =
+        ServiceProviders.load(ReplicaProvider.class, "lockstep-replica", "the property replica");
+    if (provider.version() != ReplicaProvider.VERSION) {
+      throw DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
+          "lockstep-replica and the driver on the class path have different versions");
+    }
+    return provider;
   }
 
   private static Path toPath(String directory) throws SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.config.ConnectionSettings;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.value.MomentFormat;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,12 +21,21 @@ final class TimestampGuard {
 
   private TimestampGuard() {}
 
+  /**
+   * Returns the format of a new connection. A session in UTC passes the guard even in a JVM outside
+   * UTC, so it must not convert instants in the JVM's zone.
+   */
+  static MomentFormat momentFormat(ConnectionSettings settings, Welcome welcome) {
+    return appliesTo(settings, welcome) && isInUtc(settings)
+        ? settings.momentFormat().stayingInUtc()
+        : settings.momentFormat();
+  }
+
   static void check(LockstepConnection connection) throws SQLException {
     ConnectionSettings settings = connection.settings();
-    if (settings.isStandardMode()
-        && !settings.namesDialect()
-        && !settings.firstZone().normalized().equals(ZoneOffset.UTC)
-        && hasUtcTimestamps(connection)) {
+    if (appliesTo(settings, connection.client().welcome())
+        && !isInUtc(settings)
+        && hasTimestampColumns(connection)) {
       throw DriverSqlState.WRONG_SQL_MODE.exception(
           "this upgraded database may hold timestamps in UTC, which would seem to move in the time"
               + " zone "
@@ -36,10 +46,19 @@ final class TimestampGuard {
     }
   }
 
-  private static boolean hasUtcTimestamps(LockstepConnection connection) throws SQLException {
-    String setting = connection.client().welcome().settings().get(Welcome.TIMESTAMPS);
-    if (setting != null) {
-      return !setting.equals("local");
+  private static boolean appliesTo(ConnectionSettings settings, Welcome welcome) {
+    return settings.isStandardMode()
+        && !settings.namesDialect()
+        && !"local".equals(welcome.settings().get(Welcome.TIMESTAMPS));
+  }
+
+  private static boolean isInUtc(ConnectionSettings settings) {
+    return settings.firstZone().normalized().equals(ZoneOffset.UTC);
+  }
+
+  private static boolean hasTimestampColumns(LockstepConnection connection) throws SQLException {
+    if (connection.client().welcome().settings().containsKey(Welcome.TIMESTAMPS)) {
+      return true;
     }
     // A node of 0.5.0 does not say whether there are such columns.
     try (Statement statement = connection.createStatement();

@@ -78,11 +78,6 @@ public final class SchemaNamesTest {
     }
 
     @Override
-    public boolean hasRoutines() {
-      return false;
-    }
-
-    @Override
     public Connection connection() {
       return null;
     }

@@ -133,11 +133,6 @@ final class FileReplica implements LocalReplica {
     private boolean faulted;
 
     @Override
-    public Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements) {
-      return query(sql, parameters, List.of(), rowsMax, requirements);
-    }
-
-    @Override
     public Result query(
         String sql,
         Object[] parameters,

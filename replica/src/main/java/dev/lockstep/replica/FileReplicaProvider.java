@@ -10,6 +10,11 @@ public final class FileReplicaProvider implements ReplicaProvider {
   public FileReplicaProvider() {}
 
   @Override
+  public int version() {
+    return VERSION;
+  }
+
+  @Override
   public LocalReplica open(Path directory, String feed, Source source) {
     return FileReplica.start(directory, feed, source);
   }

@@ -94,7 +94,7 @@ public final class ResultLayout {
     return types[index];
   }
 
-  /** Returns the type of a zero-based column under {@code dialect=postgresql}. */
+  /** Returns the type of a zero-based column in PostgreSQL's kind. */
   public PostgresType postgresType(int index) {
     PostgresType type = postgresTypes[index];
     if (type == null) {

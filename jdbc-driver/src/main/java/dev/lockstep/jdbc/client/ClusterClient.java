@@ -341,7 +341,7 @@ public final class ClusterClient implements AutoCloseable {
    * takes effect with the next transaction or autocommit statement.
    *
    * @throws SQLException 25001 if enforcement is turned off in a transaction whose earlier
-   *     statements depended on it; 0AL01 if the nodes cannot turn it off
+   *     statements depended on it
    */
   public void setForeignKeys(boolean enforced) throws SQLException {
     lock.lock();

@@ -102,6 +102,7 @@ final class Exchange {
       operation.giveUp(retry.timeout());
     }
     if (link.isEmpty() || retry.isResolutionExpired()) {
+      links.notServing().ifPresent(retry::failed);
       throw retry.deadlineExceeded();
     }
     return link.get();
@@ -124,7 +125,7 @@ final class Exchange {
   }
 
   /** Returns a setup message that must precede the operation, or null if none is needed. */
-  private ClientMessage preparation(Link link) throws SQLException {
+  private ClientMessage preparation(Link link) {
     if (opens) {
       // Use a new session ID for every attempt. If the ID were reused, a delayed OpenSession
       // message could reopen the session after it was closed, and a retried write could then be
@@ -132,15 +133,6 @@ final class Exchange {
       return new OpenSession(SessionId.random());
     }
     if (operation.foreignKeys(link) == link.foreignKeys()) {
-      return null;
-    }
-    if (link.welcome().version() < Configure.VERSION) {
-      operation.giveUp(
-          DriverSqlState.NOT_SUPPORTED.exception(
-              link.address()
-                  + " runs Lockstep "
-                  + link.welcome().productVersion()
-                  + ", which cannot switch foreign keys off: upgrade the nodes"));
       return null;
     }
     return new Configure(operation.foreignKeys(link));
@@ -240,7 +232,7 @@ final class Exchange {
       operation.busy();
     }
     retry.failed(reason);
-    if (reason.isRowLocked() && link.welcome().version() >= Failure.ROW_WAIT_VERSION) {
+    if (reason.isRowLocked()) {
       retry.checkDeadline();
     } else {
       retry.pause(links.cluster());

@@ -181,14 +181,6 @@ public record ExecutionRequest(
         readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, others, settings);
   }
 
-  /** Returns a copy whose parameters have no bound types. */
-  ExecutionRequest withoutTypes() {
-    List<StatementCall> untyped =
-        calls.stream().map(call -> new StatementCall(call.sql(), call.parameterRows())).toList();
-    return new ExecutionRequest(
-        readOnly, expectation, keys, fetchSize, maxRows, timeoutMillis, untyped, settings);
-  }
-
   public ExecutionRequest with(SessionSettings changed) {
     return changed.equals(settings)
         ? this

@@ -215,14 +215,7 @@ final class ReplicaReads {
             ? Long.MAX_VALUE
             : TimeUnit.MILLISECONDS.toNanos(client.options().maxStalenessMillis());
     return new Requirements(
-        floor,
-        ageNanosMax,
-        isStandardMode,
-        isStandardMode,
-        searchPath(),
-        client.options().user(),
-        isStandardMode,
-        isStandardMode);
+        floor, ageNanosMax, isStandardMode, searchPath(), client.options().user());
   }
 
   /** Returns the path on which a node would look names up. */

@@ -3,7 +3,6 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowsSeen;
 
 /**
@@ -34,7 +33,7 @@ final class ResumedQuery extends Operation {
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) {
-    return earlyIn != null && seen.count() > 0 && link.welcome().version() >= Isolation.VERSION
+    return earlyIn != null && seen.count() > 0
         ? request.restOfEarlyRead(state, earlyIn, timeoutMillis, options, seen)
         : request.message(state, 0, timeoutMillis, options, seen);
   }

@@ -4,7 +4,6 @@ import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
-import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -24,9 +23,6 @@ import java.util.function.Predicate;
 final class Transaction {
   /** The largest result that a read-write transaction receives in one response. */
   private static final int RESULT_BYTES_MAX = 15 << 20;
-
-  /** The protocol version whose nodes have functions that write, but do not report such a step. */
-  private static final int UNREPORTED_WRITES_VERSION = 4;
 
   /**
    * Whether the node lets the transaction write.
@@ -269,16 +265,9 @@ final class Transaction {
   /**
    * Returns whether moving this transaction to a new node requires a Resume message. That message
    * restores the transaction's earlier requests, timestamp and random seed.
-   *
-   * @param version the new node's protocol version
    */
-  boolean needsResume(int version) {
-    // An older node does not take the clock of early reads from the transaction's options.
-    boolean losesClock = hasReadEarly && !isReadOnly() && version < Isolation.VERSION;
-    return !script.isEmpty()
-        || ((isSuccessor() || losesClock)
-            && clock != 0
-            && version >= TransactionRequest.Resume.NO_STEPS_VERSION);
+  boolean needsResume() {
+    return !script.isEmpty() || (isSuccessor() && clock != 0);
   }
 
   /** Returns whether this request instance is the last request that the transaction executed. */
@@ -402,16 +391,11 @@ final class Transaction {
     if (!isReadOnly() && !cursors.isEmpty()) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
     }
-    // A newer leader must translate the step as this node has, or its result would differ.
-    boolean hadTypes = link.welcome().version() >= BoundType.VERSION;
-    script.add(hadTypes ? request : request.withoutTypes(), receipt, cursors);
+    script.add(request, receipt, cursors);
   }
 
-  private boolean isRead(ExecutionRequest request, Stepped step) {
-    if (!request.looksLikeQuery() || (step.executed() != null && step.executed().wrote())) {
-      return false;
-    }
-    return step.commitCertain() || link.welcome().version() != UNREPORTED_WRITES_VERSION;
+  private static boolean isRead(ExecutionRequest request, Stepped step) {
+    return request.looksLikeQuery() && (step.executed() == null || !step.executed().wrote());
   }
 
   /**

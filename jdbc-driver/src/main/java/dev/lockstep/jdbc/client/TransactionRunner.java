@@ -113,11 +113,6 @@ final class TransactionRunner {
     } catch (SQLException e) {
       if (request.readOnly() || !DriverSqlState.READ_ONLY.code().equals(e.getSQLState())) {
         transaction.streamed().add(request, e, transaction.endsWith(reading));
-        if (transaction.isEnded() && request.text().equals(transaction.streamed().text())) {
-          // The earlier requests may have written through a function, which older nodes do not
-          // report. A retry that streams again would then fail again.
-          state.hadLargeResult(request.text(), true);
-        }
         throw e;
       }
     }

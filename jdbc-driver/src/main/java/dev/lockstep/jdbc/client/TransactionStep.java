@@ -46,15 +46,13 @@ final class TransactionStep extends Operation {
   @Override
   ClientMessage message(Link link, int timeoutMillis) throws SQLException {
     transaction.beginStep();
-    int version = link.welcome().version();
-    resuming = !transaction.livesAt(link) && transaction.needsResume(version);
+
+    resuming = !transaction.livesAt(link) && transaction.needsResume();
     if (!resuming) {
       if (!transaction.livesAt(link)) {
         transaction.renumber();
       }
-      boolean fitsAnswer =
-          version >= ClientMessage.Execute.FITS_ANSWER_VERSION
-              && transaction.prefersStreaming(request);
+      boolean fitsAnswer = transaction.prefersStreaming(request);
       return request.step(state, transaction, timeoutMillis, options, seen, fitsAnswer);
     }
     try {

@@ -326,7 +326,8 @@ public final class ConnectionSettings {
         get(ConnectionProperty.DATE_TIME_FORMAT),
         get(ConnectionProperty.DATE_TIME_PATTERN).orElse(null),
         get(ConnectionProperty.DATE_TIME_OBJECTS),
-        isStandardMode());
+        isStandardMode(),
+        false);
   }
 
   /** Returns the database's URL without further properties, which may include a password. */

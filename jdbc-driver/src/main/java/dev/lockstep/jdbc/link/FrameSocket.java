@@ -106,13 +106,12 @@ final class FrameSocket implements Closeable {
   /**
    * Sends a message as one frame.
    *
-   * @param version the protocol version that the node uses
    * @throws ProtocolException if the message is too large; nothing was sent
    */
-  void send(int requestId, Message message, int version) throws IOException {
+  void send(int requestId, Message message) throws IOException {
     writer.reset();
     try {
-      Frame.encode(writer, requestId, message, version);
+      Frame.encode(writer, requestId, message);
       write(writer.buffer(), writer.size());
     } finally {
       if (writer.buffer().length > KEPT_WRITER_BYTES_MAX) {

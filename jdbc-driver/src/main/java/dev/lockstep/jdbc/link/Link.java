@@ -158,7 +158,7 @@ public final class Link implements Closeable {
     return welcome;
   }
 
-  /** Returns a node's history. A node before protocol version 5 names only its cluster's id. */
+  /** Returns a node's history, or that of its cluster's id if it names none. */
   static History historyOf(Welcome welcome) {
     if (welcome.history() != null) {
       return welcome.history();
@@ -261,7 +261,7 @@ public final class Link implements Closeable {
   /** Sends a request without waiting for the response, and returns the request id. */
   public int send(ClientMessage message) throws IOException {
     lastRequestId = lastRequestId == Integer.MAX_VALUE ? 1 : lastRequestId + 1;
-    socket.send(lastRequestId, message, welcome == null ? Frame.OLDEST_VERSION : welcome.version());
+    socket.send(lastRequestId, message);
     return lastRequestId;
   }
 

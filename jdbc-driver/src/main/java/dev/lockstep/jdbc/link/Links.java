@@ -80,7 +80,7 @@ public final class Links {
     Optional<Link> link =
         options.readTarget() == ReadTarget.PRIMARY
             ? finder.openLeader(deadline, false, this::isAborted)
-            : finder.openAny(deadline, false);
+            : finder.openFirst(deadline);
     if (link.isEmpty()) {
       throw finder.noneFound();
     }
@@ -94,6 +94,11 @@ public final class Links {
   /** Accepts only nodes that name the same kind of database as the latest one, from now on. */
   public void keepKind() {
     finder.requireKind(welcome.standardMode());
+  }
+
+  /** Returns why the nodes do not serve yet, if that is what the latest search has met. */
+  public Optional<IOException> notServing() {
+    return finder.notServing();
   }
 
   /** Whether the database has left the kind that this connection was opened for. */

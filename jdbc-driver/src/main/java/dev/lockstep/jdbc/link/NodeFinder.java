@@ -42,6 +42,9 @@ public final class NodeFinder {
   /** The most recent "too many connections" error from a node, or null. */
   private volatile HandshakeRefusedException full;
 
+  /** Why a node does not serve yet, unless a node has welcomed this client since; or null. */
+  private volatile HandshakeRefusedException notServing;
+
   /** Why this client was last sent on or has passed a node over, in parentheses; or empty. */
   private volatile String redirection = "";
 
@@ -143,6 +146,16 @@ public final class NodeFinder {
     return openAny(cluster.candidates(), deadline, patient);
   }
 
+  /** Like {@link #openAny}, for a new connection: waits while the nodes do not serve yet. */
+  Optional<Link> openFirst(long deadline) throws SQLException, InterruptedException {
+    Optional<Link> link = openAny(deadline, false);
+    while (link.isEmpty() && notServing != null && deadline - System.nanoTime() > PAUSE_NANOS_MAX) {
+      cluster.awaitTopologyChange(PAUSE_NANOS_MAX);
+      link = openAny(deadline, false);
+    }
+    return link;
+  }
+
   private Optional<Link> openAny(List<NodeAddress> candidates, long deadline, boolean patient)
       throws SQLException, InterruptedException {
     ProbeRound round =
@@ -154,7 +167,9 @@ public final class NodeFinder {
       if (!patient) {
         throwIfUnknown(round);
       }
-      if (!patient && failures.keySet().containsAll(candidates)) {
+      if (!patient
+          && failures.keySet().containsAll(candidates)
+          && failures.values().stream().noneMatch(NodeFinder::isNotServing)) {
         return openAny(allNodesAfter(failures), deadline, false);
       }
       return link;
@@ -167,10 +182,15 @@ public final class NodeFinder {
    * Returns the exception to throw when the login timeout expires before a suitable node is found.
    */
   SQLException noneFound() {
-    return full != null
-        ? exception(full)
+    HandshakeRefusedException refusal = full != null ? full : notServing;
+    return refusal != null
+        ? exception(refusal)
         : DriverSqlState.CONNECTION_NOT_ESTABLISHED.exception(
             "no leader was found in " + options.loginTimeoutMillis() + " ms" + redirection);
+  }
+
+  Optional<IOException> notServing() {
+    return Optional.ofNullable(notServing);
   }
 
   /** Connects to the given node. */
@@ -186,6 +206,8 @@ public final class NodeFinder {
       if (e instanceof HandshakeRefusedException refused
           && refused.failure().sqlState().equals(DriverSqlState.TOO_MANY_CONNECTIONS.code())) {
         full = refused;
+      } else if (e instanceof HandshakeRefusedException refused && isNotServing(refused)) {
+        notServing = refused;
       }
       if (Redirects.isDropped(e)) {
         cluster.dropped(e.getMessage());
@@ -204,6 +226,7 @@ public final class NodeFinder {
       redirection = " (" + e.getMessage() + ")";
       throw e;
     }
+    notServing = null;
     checkKind(link);
     return link;
   }
@@ -354,23 +377,17 @@ public final class NodeFinder {
 
   /**
    * Returns whether the failure to connect to any node may be temporary, so that the search should
-   * continue. That is assumed if one node answered that it is joining or stopping, while another
-   * did not answer at all. The latter may just be a slow leader. It is also assumed if a node has
-   * named others to try.
+   * continue. That is assumed if a node has answered that it does not serve yet, as while it joins
+   * or applies its database's founding, or has named others to try.
    */
   static boolean mayPass(Collection<IOException> failures) {
-    boolean unavailable = false;
-    boolean silent = false;
-    for (IOException failure : failures) {
-      if (failure instanceof HandshakeRefusedException refused) {
-        unavailable |=
-            refused.failure().sqlState().equals(DriverSqlState.CANNOT_CONNECT_NOW.code());
-      } else {
-        silent = true;
-      }
-    }
-    return (unavailable && silent)
-        || failures.stream().anyMatch(failure -> !Redirects.targets(failure).isEmpty());
+    return failures.stream()
+        .anyMatch(failure -> isNotServing(failure) || !Redirects.targets(failure).isEmpty());
+  }
+
+  private static boolean isNotServing(IOException failure) {
+    return failure instanceof HandshakeRefusedException refused
+        && refused.failure().sqlState().equals(DriverSqlState.CANNOT_CONNECT_NOW.code());
   }
 
   /** Throws if a node is certain that the database does not exist, and none has served it. */

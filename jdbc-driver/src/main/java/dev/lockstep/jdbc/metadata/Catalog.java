@@ -224,7 +224,7 @@ final class Catalog {
             + COLUMN_NAME
             + ", x.cid + 1, x.type, x.\"notnull\", x.dflt_value, x.pk, x.hidden, "
             + IS_ROWID
-            + ", t.strict "
+            + " "
             + TABLES.replace(
                 "pragma_table_list t", "pragma_table_list t, pragma_table_xinfo(t.name, 'main') x")
             + " AND x.hidden <> 1 AND "
@@ -233,10 +233,7 @@ final class Catalog {
         row -> {
           boolean rowid = row.getInt(9) != 0;
           String declaration = text(row.getString(4));
-          DeclaredType type =
-              source.isStandardMode()
-                  ? StandardTypes.ofColumn(declaration, row.getBoolean(10))
-                  : DeclaredType.of(declaration);
+          DeclaredType type = DeclaredType.of(declaration);
           return new TableColumn(
               row.getString(1),
               row.getString(2),

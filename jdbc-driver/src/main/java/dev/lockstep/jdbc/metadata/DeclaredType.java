@@ -203,13 +203,6 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale, 
     return isText() && precision > 0 ? name + "(" + precision + ")" : name;
   }
 
-  /** Returns the {@link #fullName}, or for a decimal the name with precision and scale. */
-  String fullNameWithScale() {
-    boolean isDecimal =
-        (jdbcType == Types.DECIMAL || jdbcType == Types.NUMERIC) && !name.equalsIgnoreCase("MONEY");
-    return isDecimal && precision > 0 ? name + "(" + precision + "," + scale + ")" : fullName();
-  }
-
   /** Whether values are times or timestamps. */
   boolean hasSeconds() {
     return isMoment() && jdbcType != Types.DATE;

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Metadata of the database behind a connection (JDBC 4.3, chapter 7): one schema {@code main}, no
+ * Metadata of a database of SQLite's kind (JDBC 4.3, chapter 7): one schema {@code main}, no
  * catalogs. Names are found without regard to case, as SQLite does.
  */
 public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits PostgresMetaData {
@@ -25,12 +25,10 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
 
   private final MetaDataSource source;
   private final Catalog catalog;
-  private final RoutineRows routines;
 
   public LockstepDatabaseMetaData(MetaDataSource source) {
     this.source = source;
     this.catalog = new Catalog(source);
-    this.routines = new RoutineRows(source, SCHEMA);
   }
 
   @Override
@@ -59,21 +57,16 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
   }
 
   @Override
-  public boolean nullsAreSortedHigh() throws SQLException {
-    return isStandardModeNow();
-  }
-
-  /** Returns whether the database is in the standard SQL mode, which may take a request. */
-  private boolean isStandardModeNow() throws SQLException {
-    return "standard".equals(source.connection().getClientInfo("sqlMode"));
+  public boolean nullsAreSortedHigh() {
+    return source.isStandardMode();
   }
 
   @Override
-  public boolean nullsAreSortedLow() throws SQLException {
+  public boolean nullsAreSortedLow() {
     return !nullsAreSortedHigh();
   }
 
-  /** Returns "SQLite" by default, since clients choose their SQL dialect by this name. */
+  /** Names the database's kind by default, since clients choose their SQL by this name. */
   @Override
   public String getDatabaseProductName() {
     return source.productName();
@@ -219,7 +212,7 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
         column.table(),
         column.name(),
         (long) type.jdbcType(),
-        typeName(type),
+        source.namesLengths() ? type.fullName() : type.name(),
         (long) type.size(),
         null,
         digits(type),
@@ -238,13 +231,6 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
         null,
         column.rowid() ? "YES" : "NO",
         column.generated() ? "YES" : "NO");
-  }
-
-  private String typeName(DeclaredType type) {
-    if (!source.namesLengths()) {
-      return type.name();
-    }
-    return source.isStandardMode() ? type.fullNameWithScale() : type.fullName();
   }
 
   /** Returns the value of DECIMAL_DIGITS, which is null for types without a scale. */
@@ -399,7 +385,7 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
 
   @Override
   public ResultSet getTypeInfo() throws SQLException {
-    return result(ResultShape.TYPE_INFO, TypeInfo.rows(isStandardModeNow()));
+    return result(ResultShape.TYPE_INFO, TypeInfo.rows());
   }
 
   @Override
@@ -473,9 +459,7 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
   @Override
   public ResultSet getFunctions(String catalogName, String schemaPattern, String namePattern)
       throws SQLException {
-    return result(
-        ResultShape.FUNCTIONS,
-        isHere(catalogName, schemaPattern) ? routines.functions(namePattern) : List.of());
+    return result(ResultShape.FUNCTIONS, List.of());
   }
 
   @Override
@@ -488,47 +472,37 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
 
   @Override
   public boolean supportsStoredProcedures() {
-    return source.hasRoutines();
+    return source.isStandardMode();
   }
 
   @Override
   public boolean supportsStoredFunctionsUsingCallSyntax() {
-    return source.hasRoutines();
+    return source.isStandardMode();
   }
 
   @Override
   public boolean supportsNamedParameters() {
-    return source.hasRoutines();
+    return source.isStandardMode();
   }
 
   @Override
   public ResultSet getProcedures(String catalogName, String schemaPattern, String namePattern)
       throws SQLException {
-    return result(
-        ResultShape.PROCEDURES,
-        isHere(catalogName, schemaPattern) ? routines.procedures(namePattern) : List.of());
+    return result(ResultShape.PROCEDURES, List.of());
   }
 
   @Override
   public ResultSet getProcedureColumns(
       String catalogName, String schemaPattern, String namePattern, String columnPattern)
       throws SQLException {
-    return result(
-        ResultShape.PROCEDURE_COLUMNS,
-        isHere(catalogName, schemaPattern)
-            ? routines.procedureColumns(namePattern, columnPattern)
-            : List.of());
+    return result(ResultShape.PROCEDURE_COLUMNS, List.of());
   }
 
   @Override
   public ResultSet getFunctionColumns(
       String catalogName, String schemaPattern, String namePattern, String columnPattern)
       throws SQLException {
-    return result(
-        ResultShape.FUNCTION_COLUMNS,
-        isHere(catalogName, schemaPattern)
-            ? routines.functionColumns(namePattern, columnPattern)
-            : List.of());
+    return result(ResultShape.FUNCTION_COLUMNS, List.of());
   }
 
   // Features that SQLite lacks return empty results with the correct columns.
@@ -593,18 +567,14 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
   /**
    * Returns whether the catalog name and schema pattern select the schema {@code main}. The catalog
    * is the connection's database, but "main" is accepted too for the sake of Liquibase. Liquibase
-   * finds a table in the schema main, and then asks for its columns in the catalog MAIN. In the
-   * standard mode, {@code public} is another name of the schema.
+   * finds a table in the schema main, and then asks for its columns in the catalog MAIN.
    */
   private boolean isHere(String catalogName, String schemaPattern) {
     return (catalogName == null
             || catalogName.isEmpty()
             || catalogName.equalsIgnoreCase(SCHEMA)
             || catalogName.equalsIgnoreCase(source.database()))
-        && (schemaPattern == null
-            || schemaPattern.isEmpty()
-            || matches(SCHEMA, schemaPattern)
-            || (source.isStandardMode() && schemaPattern.equalsIgnoreCase("public")));
+        && (schemaPattern == null || schemaPattern.isEmpty() || matches(SCHEMA, schemaPattern));
   }
 
   /** Matches a LIKE pattern, ignoring the case of ASCII letters as SQLite does. */

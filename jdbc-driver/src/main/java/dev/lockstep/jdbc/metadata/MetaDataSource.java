@@ -31,7 +31,7 @@ public interface MetaDataSource {
   String user();
 
   /**
-   * Returns the database product name: {@code SQLite}, unless a connection property overrides it.
+   * Returns the database product name: that of its kind, unless a connection property overrides it.
    */
   String productName();
 
@@ -41,11 +41,8 @@ public interface MetaDataSource {
   /** Returns whether {@code getColumns} applies {@link PostgresType#otherAsText}. */
   boolean describesOtherTypesAsText();
 
-  /** Returns whether the database was in the standard SQL mode at the last request. */
+  /** Returns whether the database is of PostgreSQL's kind. */
   boolean isStandardMode();
-
-  /** Returns whether the SQL mode and the version of the node allow stored routines. */
-  boolean hasRoutines();
 
   /** Version of the nodes' SQLite, such as 3.54.1. */
   String sqliteVersion();

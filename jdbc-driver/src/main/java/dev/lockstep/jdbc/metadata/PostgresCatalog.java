@@ -225,7 +225,7 @@ final class PostgresCatalog {
       throws SQLException {
     String tables = literal(Catalog.pattern(tablePattern));
     List<Column> columns = new ArrayList<>(columnsIn("columns", selected, tables, columnPattern));
-    // Older nodes have no materialized views, and lack the view of their columns.
+    // Few databases have materialized views, and finding none costs less than their columns.
     if (!names(MATERIALIZED_VIEWS.formatted(tables, literals(selected))).isEmpty()) {
       columns.addAll(columnsIn("materialized_view_columns", selected, tables, columnPattern));
       columns.sort(Comparator.comparing(Column::table));

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The metadata of a connection with {@code dialect=postgresql}, as pgjdbc gives it for PostgreSQL
- * 15. The catalog is the database, and names match in their case. The driver's own name stays, so
- * that a program can still tell Lockstep from PostgreSQL.
+ * The metadata of a database of PostgreSQL's kind, as pgjdbc gives it for PostgreSQL 15. The
+ * catalog is the database, and names match in their case. The driver's own name stays, so that a
+ * program can still tell Lockstep from PostgreSQL.
  */
 public final class PostgresMetaData extends LockstepDatabaseMetaData {
   private static final int MAJOR_VERSION = 15;

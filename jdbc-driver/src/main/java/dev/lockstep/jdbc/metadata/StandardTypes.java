@@ -37,12 +37,6 @@ public final class StandardTypes {
         : type;
   }
 
-  /** Parses the declaration of a table's column. In a STRICT table, an INTEGER has 64 bits. */
-  static DeclaredType ofColumn(String declaration, boolean strict) {
-    DeclaredType type = of(declaration);
-    return strict && type.jdbcType() == Types.INTEGER ? as(Types.BIGINT, type) : type;
-  }
-
   /** Parses a declaration, including the names that SQLite's mode takes for other types. */
   public static DeclaredType asDeclared(String declaration) {
     DeclaredType type = DeclaredType.of(declaration);

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Completes the types of results that depend on bound values. Under {@code dialect=postgresql}, a
- * node declares {@code qty * ?} as {@code INTEGER?1}: an integer, unless parameter 1 is wider.
+ * Completes the types of results that depend on bound values. In PostgreSQL's kind, a node declares
+ * {@code qty * ?} as {@code INTEGER?1}: an integer, unless parameter 1 is wider.
  */
 public final class DependentColumns {
   private static final String ANY = "ANY";

@@ -23,7 +23,6 @@ import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -47,9 +46,7 @@ public final class LockstepArray implements Array, ArrayLiteral.Source {
   LockstepArray(OwningConnection connection, String elementTypeName, String literal) {
     this(
         connection,
-        connection.isStandardMode()
-            ? connection.moments().in(ZoneId.systemDefault())
-            : connection.moments(),
+        connection.moments().in(connection.moments().localZone()),
         elementTypeName,
         literal);
   }
@@ -98,16 +95,12 @@ public final class LockstepArray implements Array, ArrayLiteral.Source {
 
   @Override
   public String getBaseTypeName() {
-    return isStandardMode() ? postgresType().name() : elementType.name();
+    return postgresType().name();
   }
 
   @Override
   public int getBaseType() {
-    return isStandardMode() ? postgresType().jdbcType() : elementType.jdbcType();
-  }
-
-  private boolean isStandardMode() {
-    return connection != null && connection.isStandardMode();
+    return postgresType().jdbcType();
   }
 
   private PostgresType postgresType() {

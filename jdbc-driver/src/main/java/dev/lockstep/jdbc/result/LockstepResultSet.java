@@ -10,7 +10,6 @@ import dev.lockstep.jdbc.value.MemoryBlob;
 import dev.lockstep.jdbc.value.MemoryClob;
 import dev.lockstep.jdbc.value.MemoryXml;
 import dev.lockstep.jdbc.value.MomentFormat;
-import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.RowReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -32,7 +31,6 @@ import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
-import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.Map;
 
@@ -52,7 +50,7 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
   private final ColumnFacts facts;
   final FieldSize fieldSize;
   private LockstepResultSetMetaData metaData;
-  private SQLWarning warning;
+
   private boolean wasNull;
   private volatile boolean closed;
 
@@ -215,28 +213,16 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
     if (calendar == null) {
       return getTimestamp(column);
     }
-    Cell value = cell(column);
-    Timestamp timestamp = Conversions.toTimestamp(value, moments.in(calendar));
-    if (warning == null
-        && timestamp != null
-        && value.type().jdbcType() == Types.TIMESTAMP_WITH_TIMEZONE
-        && isStandardMode()
-        && CalendarShift.shifts(calendar, timestamp)) {
-      warning = CalendarShift.warning("column " + value.name());
-    }
-    return timestamp;
+    return Conversions.toTimestamp(cell(column), moments.in(calendar));
   }
 
   /**
-   * Returns the format for reading a value as an instant. A DATE begins at midnight of the JVM's
-   * time zone where {@code Instants} applies, so that the instant can be bound as the same day.
+   * Returns the format for reading a value as an instant. In PostgreSQL's kind a DATE begins at
+   * local midnight, so that the instant can be bound as the same day.
    */
   private MomentFormat momentsOf(Cell value) {
-    boolean isLocalDay =
-        value.type().jdbcType() == Types.DATE
-            && isStandardMode()
-            && statement.lockstepConnection().client().welcome().version() >= BoundInstant.VERSION;
-    return isLocalDay ? moments.in(ZoneId.systemDefault()) : moments;
+    boolean isLocalDay = value.type().jdbcType() == Types.DATE && isStandardMode();
+    return isLocalDay ? moments.in(moments.localZone()) : moments;
   }
 
   private boolean isStandardMode() {
@@ -275,7 +261,7 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
   public <T> T getObject(int column, Class<T> type) throws SQLException {
     boolean wantsArray =
         type == Array.class || (type != null && type.isArray() && type != byte[].class);
-    if (wantsArray && hasArrays()) {
+    if (wantsArray && isStandardMode()) {
       LockstepArray array = array(column);
       return array == null ? null : array.as(type);
     }
@@ -294,12 +280,8 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
 
   @Override
   public Array getArray(int column) throws SQLException {
-    LockstepArray.requireStandardMode(hasArrays());
+    LockstepArray.requireStandardMode(isStandardMode());
     return array(column);
-  }
-
-  private boolean hasArrays() {
-    return statement != null && statement.lockstepConnection().isStandardMode();
   }
 
   LockstepArray array(int column) throws SQLException {
@@ -574,13 +556,12 @@ public sealed class LockstepResultSet extends UpdatableResultSet implements Self
   @Override
   public SQLWarning getWarnings() throws SQLException {
     checkOpen();
-    return warning;
+    return null;
   }
 
   @Override
   public void clearWarnings() throws SQLException {
     checkOpen();
-    warning = null;
   }
 
   @Override

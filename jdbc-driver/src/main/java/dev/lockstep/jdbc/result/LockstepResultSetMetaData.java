@@ -66,10 +66,6 @@ public sealed class LockstepResultSetMetaData implements ResultSetMetaData, Self
   @Override
   public String getColumnClassName(int column) throws SQLException {
     DeclaredType type = type(column);
-    if (type.jdbcType() == Types.DOUBLE && !isDeclared(column - 1) && facts.isStandardMode()) {
-      // An expression such as coalesce(ratio, 0) is a DOUBLE, but its 0 stays an Integer.
-      return Number.class.getName();
-    }
     // Report the class that getObject() returns. That method returns a value as SQLite stores it if
     // the column has no declared type, and in some cases also for dates and booleans.
     boolean asStored =

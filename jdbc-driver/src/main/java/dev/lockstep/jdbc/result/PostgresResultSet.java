@@ -24,9 +24,8 @@ import java.util.Calendar;
 import java.util.GregorianCalendar;
 
 /**
- * A result under {@code dialect=postgresql}, with pgjdbc's objects and strings. A TIMESTAMPTZ is an
- * instant, which no calendar changes. A TIMESTAMP is a wall time in the calendar's or the JVM's
- * zone.
+ * A result in PostgreSQL's kind, with pgjdbc's objects and strings. A TIMESTAMPTZ is an instant,
+ * which no calendar changes. A TIMESTAMP is a wall time in the calendar's or the JVM's zone.
  */
 public final class PostgresResultSet extends LockstepResultSet {
   private final ZoneId sessionZone;
@@ -131,18 +130,19 @@ public final class PostgresResultSet extends LockstepResultSet {
 
   @Override
   public Timestamp getTimestamp(int column, Calendar calendar) throws SQLException {
+    ZoneId zone = calendar == null ? moments().localZone() : zoneOf(calendar);
     Moment moment = moment(column);
     if (moment == null) {
       return null;
     } else if (moment.offset() != null) {
-      return moment.timestampAsInPgjdbc(zoneOf(calendar));
+      return moment.timestampAsInPgjdbc(zone);
     }
     // Like java.util.Calendar, pgjdbc takes the later of two instants with one wall time.
     LocalDateTime local =
         type(column).kind() == Kind.TIME
             ? LocalDate.EPOCH.atTime(moment.local().toLocalTime())
             : moment.local();
-    return new Moment(local, null).byCalendar(zoneOf(calendar));
+    return new Moment(local, null).byCalendar(zone);
   }
 
   private static ZoneId zoneOf(Calendar calendar) {
@@ -227,7 +227,7 @@ public final class PostgresResultSet extends LockstepResultSet {
     return value == null ? super.getObject(column, wanted) : wanted.cast(value);
   }
 
-  /** Returns null for a class that is read as it is without the dialect. */
+  /** Returns null for a class that is read as it is in SQLite's kind. */
   private Object asInPgjdbc(int column, Class<?> wanted) throws SQLException {
     if (wanted == Object.class) {
       return getObject(column);
@@ -248,7 +248,7 @@ public final class PostgresResultSet extends LockstepResultSet {
       calendar.setTimeInMillis(getTimestamp(column).getTime());
       return calendar;
     } else if (wanted == Instant.class) {
-      return moment(column).instant(ZoneId.systemDefault());
+      return moment(column).instant(moments().localZone());
     } else if (wanted == LocalDateTime.class) {
       return moment(column).localIn(sessionZone);
     } else if (wanted == LocalDate.class) {

@@ -6,7 +6,7 @@ import dev.lockstep.protocol.Column;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The metadata of a result under {@code dialect=postgresql}, with pgjdbc's types. */
+/** The metadata of a result in PostgreSQL's kind, with pgjdbc's types. */
 final class PostgresResultSetMetaData extends LockstepResultSetMetaData {
   private final boolean otherAsText;
 

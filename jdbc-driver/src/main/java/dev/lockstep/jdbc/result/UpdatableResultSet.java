@@ -98,7 +98,8 @@ abstract class UpdatableResultSet extends NavigableResultSet {
             ? ArrayLiteral.format(value, moments())
             : Parameters.of(value, jdbcType, scale, moments());
     change(column, plain);
-    BoundInstant instant = moments().hasSessionZone() ? PostgresMoments.of(given, jdbcType) : null;
+    BoundInstant instant =
+        moments().hasSessionZone() ? PostgresMoments.of(given, jdbcType, moments()) : null;
     if (instant != null) {
       edits.setParameter(column - 1, instant);
     } else if (editor.isStandardMode()

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * A connection's isolation level, as JDBC and SQL set and show it, and the access mode that SQL
- * sets with it. Without the property {@code isolation} it is always SERIALIZABLE. Not thread-safe,
+ * sets with it. With {@code isolation=alwaysSerializable} the level is fixed. Not thread-safe,
  * except for the getters.
  */
 public final class ConnectionIsolation {
@@ -104,14 +104,10 @@ public final class ConnectionIsolation {
     return toJdbc(initial);
   }
 
-  private int toJdbc(Isolation level) {
-    return granted(level) == Isolation.READ_COMMITTED
+  private static int toJdbc(Isolation level) {
+    return level == Isolation.READ_COMMITTED
         ? Connection.TRANSACTION_READ_COMMITTED
         : Connection.TRANSACTION_SERIALIZABLE;
-  }
-
-  private Isolation granted(Isolation level) {
-    return level.inVersion(client.welcome().version());
   }
 
   /** Sets the session's level. Call between transactions. */
@@ -151,10 +147,8 @@ public final class ConnectionIsolation {
               : "No results were returned by the query.");
     }
     return switch (statement.kind()) {
-      case SHOW_TRANSACTION ->
-          Execution.ofText(request, statement.label(), granted(wanted()).sqlName());
-      case SHOW_SESSION ->
-          Execution.ofText(request, statement.label(), granted(ofSession()).sqlName());
+      case SHOW_TRANSACTION -> Execution.ofText(request, statement.label(), wanted().sqlName());
+      case SHOW_SESSION -> Execution.ofText(request, statement.label(), ofSession().sqlName());
       case BEGIN -> {
         transactions.control(TransactionControl.BEGIN);
         ofTransaction = Objects.requireNonNullElse(statement.level(), wanted());

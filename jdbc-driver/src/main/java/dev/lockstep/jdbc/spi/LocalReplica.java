@@ -34,27 +34,18 @@ public interface LocalReplica extends AutoCloseable {
     /**
      * Runs a query on the caller's thread.
      *
+     * @param types the SQL name of each parameter's bound type, or null where it has none; empty if
+     *     no parameter has one
      * @param rowsMax the maximum number of rows, or 0 for no limit
      * @return the complete result, or null if the query must be sent to a cluster node instead.
      *     After a null result the caller must close this snapshot
      */
-    Result query(String sql, Object[] parameters, long rowsMax, Requirements requirements);
-
-    /**
-     * Runs a query whose parameters may have types. A replica of 0.4.0 knows none, and so leaves
-     * such a query to a node.
-     *
-     * @param types the SQL name of each parameter's bound type, or null where it has none; empty if
-     *     no parameter has one
-     */
-    default Result query(
+    Result query(
         String sql,
         Object[] parameters,
         List<String> types,
         long rowsMax,
-        Requirements requirements) {
-      return types.isEmpty() ? query(sql, parameters, rowsMax, requirements) : null;
-    }
+        Requirements requirements);
 
     /** Returns the feed's position in this snapshot, or 0 if that is unknown. */
     default long position() {
@@ -71,28 +62,12 @@ public interface LocalReplica extends AutoCloseable {
    * @param logIndexMin the replica must have all changes up to this Raft log index
    * @param ageNanosMax the maximum time since the cluster last confirmed that the replica was up to
    *     date
-   * @param standardMode whether the driver has converted the parameters for the standard SQL mode
-   * @param postgresql whether the connection has {@code dialect=postgresql}
-   * @param searchPath the session's setting {@code search_path}, or null if it is unknown
+   * @param standardMode whether the connection is to a database of PostgreSQL's kind
+   * @param searchPath the session's setting {@code search_path}
    * @param user the name that the connection has logged in with
-   * @param literalFloats the connection property of that name
-   * @param longQuotients the connection property of that name
    */
   record Requirements(
-      long logIndexMin,
-      long ageNanosMax,
-      boolean standardMode,
-      boolean postgresql,
-      String searchPath,
-      String user,
-      boolean literalFloats,
-      boolean longQuotients) {
-    /** Creates the conditions of a driver that knows no search path. */
-    public Requirements(
-        long logIndexMin, long ageNanosMax, boolean standardMode, boolean postgresql) {
-      this(logIndexMin, ageNanosMax, standardMode, postgresql, null, "", false, false);
-    }
-  }
+      long logIndexMin, long ageNanosMax, boolean standardMode, String searchPath, String user) {}
 
   /**
    * A result column. {@code table} and {@code declaredType} are empty strings if they do not apply,

@@ -10,6 +10,14 @@ import java.sql.SQLException;
  * artifact {@code lockstep-replica} implements it.
  */
 public interface ReplicaProvider {
+  /** Rises with each change of these interfaces that an earlier provider cannot follow. */
+  int VERSION = 2;
+
+  /** Returns the {@link #VERSION} with which this provider was compiled. */
+  default int version() {
+    return 1;
+  }
+
   /**
    * Starts a replica and returns without waiting for the initial copy of the tables. Errors are
    * reported in the replica's status instead of being thrown.

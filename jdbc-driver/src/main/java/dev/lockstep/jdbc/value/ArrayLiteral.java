@@ -64,7 +64,8 @@ public final class ArrayLiteral {
     } else if (element instanceof Number || element instanceof Boolean) {
       return element.toString();
     }
-    String instant = moments.hasSessionZone() ? PostgresMoments.element(element) : null;
+    String instant =
+        moments.hasSessionZone() ? PostgresMoments.element(element, moments.localZone()) : null;
     Object value = instant == null ? Parameters.of(element, moments) : instant;
     return value instanceof byte[] bytes
         ? "\\x" + HexFormat.of().formatHex(bytes)

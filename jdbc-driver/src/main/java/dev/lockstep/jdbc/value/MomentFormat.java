@@ -27,18 +27,20 @@ import java.util.Calendar;
  * @param pattern a custom text format, or null; SQLite's formats are always readable too
  * @param asText whether {@code getObject} returns the stored text
  * @param hasSessionZone whether the node reads a bound text without an offset as a local time
+ * @param staysInUtc whether the {@link #localZone} is UTC, whatever zone the JVM has
  */
 public record MomentFormat(
     ZoneId zone,
     DateTimeForm form,
     DateTimeFormatter pattern,
     boolean asText,
-    boolean hasSessionZone) {
+    boolean hasSessionZone,
+    boolean staysInUtc) {
   /** The date added to a time of day in formats that cannot store a time alone. */
   private static final LocalDate FIRST_DAY = LocalDate.EPOCH;
 
   public MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
-    this(zone, form, pattern, false, false);
+    this(zone, form, pattern, false, false, false);
   }
 
   /** Returns the default format: SQLite's date and time text. */
@@ -47,7 +49,17 @@ public record MomentFormat(
   }
 
   public MomentFormat in(ZoneId other) {
-    return new MomentFormat(other, form, pattern, asText, hasSessionZone);
+    return new MomentFormat(other, form, pattern, asText, hasSessionZone, staysInUtc);
+  }
+
+  /** Returns this format for a database whose TIMESTAMP columns hold times in UTC. */
+  public MomentFormat stayingInUtc() {
+    return new MomentFormat(zone, form, pattern, asText, hasSessionZone, true);
+  }
+
+  /** Returns the zone in which PostgreSQL's kind converts between an instant and a TIMESTAMP. */
+  public ZoneId localZone() {
+    return staysInUtc ? ZoneOffset.UTC : ZoneId.systemDefault();
   }
 
   /** Returns this format in the calendar's zone, or unchanged if the calendar is null. */

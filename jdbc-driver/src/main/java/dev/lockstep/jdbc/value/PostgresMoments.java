@@ -14,8 +14,8 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 
 /**
- * Converts the dates and times that a connection with {@code dialect=postgresql} binds. Such a
- * session reads a text without an offset as a local time, so an instant never travels as one.
+ * Converts the dates and times that a connection to PostgreSQL's kind binds. Such a session reads a
+ * text without an offset as a local time, so an instant never travels as one.
  */
 public final class PostgresMoments {
   private static final MomentFormat UTC = MomentFormat.text(ZoneOffset.UTC);
@@ -23,11 +23,15 @@ public final class PostgresMoments {
   private PostgresMoments() {}
 
   /** Returns null for a value that is no instant, and no {@code java.sql.Date}. */
-  public static BoundInstant of(Object value) throws SQLException {
-    return of(value, ZoneId.systemDefault());
+  public static BoundInstant of(Object value, MomentFormat moments) throws SQLException {
+    // A java.sql.Date is a day, which the JVM has turned into its own midnight.
+    return of(value, value instanceof java.sql.Date ? ZoneId.systemDefault() : moments.localZone());
   }
 
-  /** Like {@link #of(Object)}, with the zone that gives the classes of JDBC their local times. */
+  /**
+   * Like {@link #of(Object, MomentFormat)}, with the zone that gives the classes of JDBC their
+   * local times.
+   */
   public static BoundInstant of(Object value, ZoneId zone) throws SQLException {
     if (value instanceof BoundInstant converted) {
       return converted;
@@ -55,38 +59,45 @@ public final class PostgresMoments {
     return null;
   }
 
-  /** Like {@link #of(Object)}, for the JDBC type that the application has asked for. */
-  public static BoundInstant of(Object value, int jdbcType) throws SQLException {
+  /**
+   * Like {@link #of(Object, MomentFormat)}, for the JDBC type that the application has asked for.
+   */
+  public static BoundInstant of(Object value, int jdbcType, MomentFormat moments)
+      throws SQLException {
     return switch (jdbcType) {
       case Types.DATE ->
-          value instanceof java.util.Date date ? of(new java.sql.Date(date.getTime())) : null;
+          value instanceof java.util.Date date
+              ? of(new java.sql.Date(date.getTime()), moments)
+              : null;
       case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> {
         Moment written = value instanceof String text ? Moment.of(text) : null;
         yield written == null || written.offset() == null
-            ? of(value)
-            : of(java.sql.Timestamp.from(written.instant(ZoneOffset.UTC)));
+            ? of(value, moments)
+            : of(java.sql.Timestamp.from(written.instant(ZoneOffset.UTC)), moments);
       }
-      case Types.OTHER, Types.JAVA_OBJECT -> of(value);
+      case Types.OTHER, Types.JAVA_OBJECT -> of(value, moments);
       default -> null;
     };
   }
 
   /** Returns an element of an array as its local time with the offset, or null for no instant. */
-  static String element(Object value) throws SQLException {
-    BoundInstant instant = value instanceof java.sql.Date ? null : of(value);
+  static String element(Object value, ZoneId zone) throws SQLException {
+    BoundInstant instant = value instanceof java.sql.Date ? null : of(value, zone);
     if (instant == null) {
       return null;
     }
-    return UTC.stored(instant.local()) + offsetOf(value).getId();
+    return UTC.stored(instant.local()) + offsetOf(value, zone).getId();
   }
 
-  /** Returns the offset of the local time that {@link #of(Object)} gives an instant. */
-  private static ZoneOffset offsetOf(Object value) {
+  /**
+   * Returns the offset of the local time that {@link #of(Object, MomentFormat)} gives an instant.
+   */
+  private static ZoneOffset offsetOf(Object value, ZoneId zone) {
     if (value instanceof java.util.Date date) {
-      return Moment.offsetOf(date, ZoneId.systemDefault());
+      return Moment.offsetOf(date, zone);
     } else if (value instanceof Calendar calendar) {
       return Moment.offsetOf(calendar.getTime(), calendar.getTimeZone().toZoneId());
     }
-    return ZoneId.systemDefault().getRules().getOffset(Instant.from((TemporalAccessor) value));
+    return zone.getRules().getOffset(Instant.from((TemporalAccessor) value));
   }
 }

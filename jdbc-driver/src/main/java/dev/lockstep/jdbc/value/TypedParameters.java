@@ -13,13 +13,13 @@ import java.time.Instant;
  * Converts parameters for the standard SQL mode. Unlike {@link Parameters}, it keeps the types of
  * booleans, decimals and floating-point numbers, because results depend on them: the decimal 1.50
  * becomes the text "1.50", and the double 1.50 becomes "1.5". An instant keeps its {@linkplain
- * Instants local day}.
+ * PostgresMoments local time}.
  */
 public final class TypedParameters {
   private TypedParameters() {}
 
   public static Object of(Object value, MomentFormat moments) throws SQLException {
-    BoundInstant instant = moments.hasSessionZone() ? PostgresMoments.of(value) : null;
+    BoundInstant instant = PostgresMoments.of(value, moments);
     if (instant != null) {
       return instant;
     } else if (value instanceof Double real) {
@@ -34,7 +34,7 @@ public final class TypedParameters {
             || value instanceof Float
             || value instanceof DoublePrecision
             || (value instanceof BigDecimal decimal && ParameterCodec.canEncode(decimal));
-    return typed ? value : Instants.withDay(value, Parameters.of(value, moments));
+    return typed ? value : Parameters.of(value, moments);
   }
 
   /**
@@ -44,7 +44,7 @@ public final class TypedParameters {
    */
   public static Object of(Object value, int jdbcType, int scale, MomentFormat moments)
       throws SQLException {
-    BoundInstant instant = moments.hasSessionZone() ? PostgresMoments.of(value, jdbcType) : null;
+    BoundInstant instant = PostgresMoments.of(value, jdbcType, moments);
     if (instant != null) {
       return instant;
     } else if (ArrayLiteral.isArray(value)) {
@@ -62,10 +62,8 @@ public final class TypedParameters {
               ? of(value instanceof Float && jdbcType == Types.REAL ? value : plain, moments)
               : plain;
       case Types.OTHER, Types.JAVA_OBJECT ->
-          value instanceof Number || value instanceof Boolean
-              ? of(value, moments)
-              : Instants.withDay(value, plain);
-      case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> Instants.withDay(value, plain);
+          value instanceof Number || value instanceof Boolean ? of(value, moments) : plain;
+
       case Types.DATE -> value instanceof Instant ? of(Instants.asDay(value), moments) : plain;
       default -> plain;
     };

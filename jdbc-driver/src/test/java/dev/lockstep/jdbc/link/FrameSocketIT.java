@@ -2,7 +2,6 @@ package dev.lockstep.jdbc.link;
 
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Message;
 import dev.lockstep.protocol.RowBatch;
@@ -28,7 +27,7 @@ final class FrameSocketIT {
                 false,
                 null)) {
       assertThatIOException()
-          .isThrownBy(() -> socket.send(1, large, Frame.VERSION))
+          .isThrownBy(() -> socket.send(1, large))
           .withMessageContaining("does not take the rest");
     }
   }

@@ -23,9 +23,14 @@ final class NodeFinderTest {
   }
 
   @Test
+  void nodesThatDoNotServeYetAreAwaited() {
+    assertThat(NodeFinder.mayPass(List.of(refused("57P03"), refused("57P03")))).isTrue();
+  }
+
+  @Test
   void whatAllSayCounts() {
     assertThat(NodeFinder.mayPass(List.of(SILENT, SILENT))).isFalse();
-    assertThat(NodeFinder.mayPass(List.of(refused("57P03"), refused("57P03")))).isFalse();
+
     assertThat(NodeFinder.mayPass(List.of(SILENT, refused("3D000")))).isFalse();
   }
 }
