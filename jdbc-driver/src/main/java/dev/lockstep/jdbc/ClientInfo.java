@@ -2,8 +2,8 @@ package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.protocol.ServerMessage.Welcome;
 import java.sql.SQLClientInfoException;
-import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.Map;
 import java.util.Properties;
@@ -33,14 +33,17 @@ final class ClientInfo {
 
   /**
    * Returns a client info property. Also accepts the names {@code timeZone} and {@code sqlMode},
-   * since ORMs need to know how values are stored.
+   * and the database's settings {@code default_transaction_isolation} and {@code timestamps}, since
+   * tools need to know how values are stored.
    */
-  String get(String name) throws SQLException {
+  String get(String name) {
     if (ConnectionProperty.SQL_MODE.name().equals(name)) {
       return connection.isStandardMode() ? "standard" : "sqlite";
     } else if ("realSchemas".equals(name)) {
       // Flyway's plug-in of 0.5.0 decides by this which schemas it cleans.
       return String.valueOf(connection.isStandardMode());
+    } else if (Welcome.DEFAULT_ISOLATION.equals(name) || Welcome.TIMESTAMPS.equals(name)) {
+      return connection.client().welcome().settings().get(name);
     }
     return ConnectionProperty.TIME_ZONE.name().equals(name)
         ? connection.moments().zone().getId()
