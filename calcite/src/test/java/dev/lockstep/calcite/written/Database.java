@@ -55,10 +55,6 @@ final class Database implements AutoCloseable {
     apply(analyze(sql));
   }
 
-  void run(String sql, ClientDialect dialect) throws StatementException, SQLException {
-    apply(analyzer.in(dialect).analyze(sql));
-  }
-
   void run(String sql, ClientOptions options) throws StatementException, SQLException {
     apply(analyzer.in(options).analyze(sql));
   }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RecompilationTest {
@@ -114,10 +113,8 @@ final class RecompilationTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"POSTGRESQL, LOCKSTEP, count, b a c", "LOCKSTEP, POSTGRESQL, count(*), a b c"})
-  void objectsKeepTheDialectInWhichTheyWereWritten(
-      ClientDialect author, ClientDialect migrator, String label, String order) throws Exception {
+  @Test
+  void objectsKeepTheirColumns() throws Exception {
     db.run(
         TABLE
             + """
@@ -127,19 +124,18 @@ final class RecompilationTest {
             CREATE TRIGGER put AFTER INSERT ON s BEGIN
               INSERT INTO log SELECT * FROM t JOIN s USING (b);
             END
-            """,
-        author);
+            """);
 
-    db.run(WIDEN, migrator);
+    db.run(WIDEN);
     db.run("INSERT INTO t VALUES (1, 2); INSERT INTO s VALUES (2, 3)");
 
-    assertThat(columnsOf("counted")).isEqualTo(label);
-    assertThat(columnsOf("joined")).isEqualTo(order);
+    assertThat(columnsOf("counted")).isEqualTo("count");
+    assertThat(columnsOf("joined")).isEqualTo("b a c");
     assertThat(db.query("SELECT * FROM log")).isEqualTo(db.query("SELECT * FROM joined"));
 
-    db.run("ALTER TABLE t RENAME b TO d, ALTER a TYPE INT", migrator);
+    db.run("ALTER TABLE t RENAME b TO d, ALTER a TYPE INT");
 
-    assertThat(columnsOf("joined")).isEqualTo(order);
+    assertThat(columnsOf("joined")).isEqualTo("b a c");
   }
 
   private String columnsOf(String view) throws SQLException {

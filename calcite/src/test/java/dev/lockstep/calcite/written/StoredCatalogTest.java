@@ -8,7 +8,6 @@ import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
-import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.catalog.StoredCatalog;
 import dev.lockstep.sql.file.PlainFile;
 import dev.lockstep.sql.file.PlainFileMode;
@@ -113,8 +112,7 @@ final class StoredCatalogTest {
 
   @Test
   void objectsKeepTheirOidsInAnotherSchema() throws Exception {
-    ClientOptions options =
-        new ClientOptions(ClientDialect.LOCKSTEP, SearchPath.PUBLIC, true, false);
+    ClientOptions options = ClientOptions.DEFAULT;
     db.createAccessTable();
     db.run(SCHEMA + "; CREATE SCHEMA a", options);
     Set<CatalogRow> before = Set.copyOf(db.storedRows().values());
@@ -147,7 +145,7 @@ final class StoredCatalogTest {
     db.run("DROP VIEW x; CREATE TABLE x (n INT)");
 
     assertThat(oid("x")).isNotEqualTo(dropped);
-    assertThat(db.schema().relation("x").dialect()).isNull();
+    assertThat(db.schema().relation("x").row().dialect()).isNull();
   }
 
   @Test
@@ -178,15 +176,15 @@ final class StoredCatalogTest {
   }
 
   @Test
-  void aViewKeepsItsDialectWhenAnotherClientRecompilesIt() throws Exception {
+  void aViewKeepsItsDialectWhenItIsRecompiled() throws Exception {
     db.run("CREATE TABLE t (n INT)");
-    db.run("CREATE VIEW v AS SELECT n + 1 AS x FROM t", ClientDialect.POSTGRESQL);
+    db.run("CREATE VIEW v AS SELECT n + 1 AS x FROM t");
 
     db.run("ALTER TABLE t ALTER n TYPE DECIMAL(5,2)");
-    assertThat(db.schema().relation("v").dialect()).isEqualTo(ClientDialect.POSTGRESQL);
+    assertThat(db.schema().relation("v").row().dialect()).isEqualTo("POSTGRESQL");
 
     db.run("CREATE OR REPLACE VIEW v AS SELECT n + 2 AS x FROM t");
-    assertThat(db.schema().relation("v").dialect()).isEqualTo(ClientDialect.LOCKSTEP);
+    assertThat(db.schema().relation("v").row().dialect()).isEqualTo("POSTGRESQL");
   }
 
   @Test

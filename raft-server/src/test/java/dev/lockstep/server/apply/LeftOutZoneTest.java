@@ -45,7 +45,7 @@ final class LeftOutZoneTest {
       TestTransaction transaction = cluster.begin(session);
       assertThat(transaction.send(() -> transaction.take(definition)).answer())
           .isInstanceOf(CommandResult.Executed.class);
-      StatementAnalyzer analyzer = cluster.leader.parts.analyzer.in(ClientDialect.POSTGRESQL);
+      StatementAnalyzer analyzer = cluster.leader.parts.analyzer;
       List<String> query = List.of("SELECT note FROM booking WHERE starts >= '2024-01-02 00:00'");
 
       transaction.provisional.beginRequest();

@@ -259,10 +259,6 @@ final class LogGenerator implements AutoCloseable {
     counts.add("transactions of the dialect at " + transaction.start().isolation());
   }
 
-  private StatementAnalyzer clientAnalyzer() {
-    return analyzer.in(workload == null ? ClientDialect.LOCKSTEP : ClientDialect.POSTGRESQL);
-  }
-
   private void openSessions() {
     for (SessionId session : SESSIONS) {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
@@ -342,7 +338,7 @@ final class LogGenerator implements AutoCloseable {
     expressions.collect(null);
     String newIndex = definitions.index(dice.pick(catalog().real()));
     try {
-      newIndex = clientAnalyzer().analyze(newIndex).statements().get(0).sql();
+      newIndex = analyzer.analyze(newIndex).statements().get(0).sql();
     } catch (StatementException e) {
       counts.refused(e, List.of(newIndex));
       return;
@@ -492,7 +488,7 @@ final class LogGenerator implements AutoCloseable {
   private void execute(List<String> texts, List<Object[]> rows) throws SQLException {
     Analysis analysis;
     try {
-      analysis = clientAnalyzer().analyze(String.join("\n;\n", texts));
+      analysis = analyzer.analyze(String.join("\n;\n", texts));
     } catch (StatementException e) {
       counts.refused(e, texts);
       return;
@@ -766,7 +762,7 @@ final class LogGenerator implements AutoCloseable {
     String sql = call.sql();
     transaction.beginRequest();
     try {
-      Analysis analysis = transaction.schema().analyze(clientAnalyzer(), List.of(sql)).get(0);
+      Analysis analysis = transaction.schema().analyze(analyzer, List.of(sql)).get(0);
       List<AnalyzedStatement> analyzed = analysis.statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;

@@ -38,7 +38,7 @@ import java.util.Random;
  * Clients with transactions and single commands, in an order drawn from a seed, on a leader and a
  * follower; and the judge, a plain SQLite that runs what was committed one after another. Every
  * third seed is in the standard mode: the replicas get translated SQL, and the judge the original.
- * Two of three such seeds have the dialect, with time zones and both isolation levels.
+ * Such seeds have time zones and both isolation levels.
  */
 final class Interleaving implements AutoCloseable {
   private static final List<String> SCHEMA =
@@ -67,7 +67,7 @@ final class Interleaving implements AutoCloseable {
 
   private final boolean hasJobs;
   private final boolean standard;
-  private final ClientDialect dialect;
+
   private final LeaderAndFollower cluster;
   private final List<Client> clients = new ArrayList<>();
 
@@ -120,8 +120,8 @@ final class Interleaving implements AutoCloseable {
     random = new Random(seed);
     keyed = seed % 4 == 0;
     standard = seed % 3 == 0;
-    dialect = standard && seed % 9 != 0 ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP;
-    hasJobs = dialect.isPostgresql() || seed % 7 == 0;
+
+    hasJobs = standard || seed % 7 == 0;
     cluster = new LeaderAndFollower(directory);
     outsider = new Client(cluster.openSession(CLIENTS + 1));
     for (int i = 0; i < CLIENTS; i++) {
@@ -150,7 +150,7 @@ final class Interleaving implements AutoCloseable {
     }
     Analysis analysis;
     try {
-      analysis = cluster.leader.parts.analyzer.in(dialect).analyze(sql);
+      analysis = cluster.leader.parts.analyzer.analyze(sql);
     } catch (SQLException | StatementException e) {
       throw new AssertionError(sql, e);
     }
@@ -162,7 +162,7 @@ final class Interleaving implements AutoCloseable {
 
   private StatementCommand commandOf(AnalyzedStatement statement) {
     StatementCommand plain = TestReplica.statement(statement.sql());
-    if (!dialect.isPostgresql()) {
+    if (!standard) {
       return plain;
     }
     DialectSession session = DialectSession.ALL.get(random.nextInt(DialectSession.ALL.size()));
@@ -223,7 +223,7 @@ final class Interleaving implements AutoCloseable {
       boolean queued = keyed || random.nextInt(3) > 0;
       client.work = new Work();
       client.work.transaction = true;
-      client.work.readCommitted = dialect.isPostgresql() && random.nextInt(3) > 0;
+      client.work.readCommitted = standard && random.nextInt(3) > 0;
       client.transaction =
           cluster.begin(
               new TransactionStart(

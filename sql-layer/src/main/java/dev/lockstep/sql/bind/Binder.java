@@ -51,8 +51,7 @@ public final class Binder {
 
   /** Returns the site of an expression in this binder's catalog. */
   public Site site(Site.Destination destination) {
-    return new Site(
-        catalog, destination, isStored, true, !isStored);
+    return new Site(catalog, destination, isStored, true, !isStored);
   }
 
   /** Binds a query, a change of rows, or CREATE VIEW, TRIGGER or INDEX. */

@@ -207,13 +207,10 @@ final class ChangeBinder {
     return key == null || hasFoldedTrigger(Event.INSERT) ? null : key;
   }
 
-  
   private @Nullable RequiredKey updatedKey() throws SQLException {
     Site site = expressions.site();
     RequiredKey key =
-         site.destination() == Site.Destination.STATEMENT
-            ? RequiredKey.ofUpdate(table)
-            : null;
+        site.destination() == Site.Destination.STATEMENT ? RequiredKey.ofUpdate(table) : null;
     return key == null || hasFoldedTrigger(Event.UPDATE) ? null : key;
   }
 
@@ -397,9 +394,8 @@ final class ChangeBinder {
     boolean starHasJoined =
         !joined.isEmpty()
             && (change instanceof StatementTree.Delete
-                || (obstacle == null
-                    
-                    && joined.stream().allMatch(each -> each.alias() != null)));
+                || (obstacle == null && joined.stream().allMatch(each -> each.alias() != null)));
+
     ReturningBinder binder =
         new ReturningBinder(
             queries, target, columns, outer, joined, scope.slots(null), starHasJoined);

@@ -9,7 +9,6 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.Template;
 import dev.lockstep.sql.type.CommonTypes;
-import dev.lockstep.sql.type.NumberTypes;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.TypeNames;
 import dev.lockstep.sql.type.Typed;

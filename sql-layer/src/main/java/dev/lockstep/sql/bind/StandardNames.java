@@ -101,7 +101,6 @@ final class StandardNames {
     Reference column =
         key.ungrouped().form() == Form.COLLATE
                 && !SqlNames.lower(key.ungrouped().name()).matches("nocase|rtrim")
-                
                 && applyTo(name)
                 && scope.hasAlias(name.name())
             ? scope.column(name.name())

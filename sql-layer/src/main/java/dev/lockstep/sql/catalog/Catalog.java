@@ -53,8 +53,6 @@ public final class Catalog {
   private Schema schema;
 
   /** Takes a connection, and the source of the schema that it sees. */
-  
-
   public Catalog(Connection connection, ClientOptions options, Schema.Source source)
       throws SQLException {
     this.connection = connection;

@@ -8,11 +8,11 @@ import dev.lockstep.sql.catalog.SchemaObject.Kind;
  *
  * @param oid 0 until the object has one
  * @param dialect the translation that a view, index or trigger got. Releases up to 0.5.0 also wrote
- *     {@code LOCKSTEP}, {@code POSTGRESQL_0_4}, {@code LOCKSTEP_IN_UPGRADE} and {@code POSTGRESQL_IN_UPGRADE}
+ *     {@code LOCKSTEP}, {@code POSTGRESQL_0_4}, {@code LOCKSTEP_IN_UPGRADE} and {@code
+ *     POSTGRESQL_IN_UPGRADE}
  * @param definition the user's statement, for a kind of object that SQLite's form cannot express
  */
-public record CatalogRow(
-    int oid, Kind kind, ObjectId owner, String dialect, String definition) {
+public record CatalogRow(int oid, Kind kind, ObjectId owner, String dialect, String definition) {
 
   /** The dialect of every view, index and trigger that this release translates. */
   private static final String PRESENT_DIALECT = "POSTGRESQL";

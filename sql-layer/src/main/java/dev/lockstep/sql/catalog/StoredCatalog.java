@@ -91,7 +91,10 @@ public final class StoredCatalog {
 
   /** Returns null also for a name that only a later version knows. */
   private static Kind kindNamed(String name) {
- return Arrays.stream(Kind.values()).filter(each -> each.name().equals(name)).findAny().orElse(null);
+    return Arrays.stream(Kind.values())
+        .filter(each -> each.name().equals(name))
+        .findAny()
+        .orElse(null);
   }
 
   /** Returns the values of the {@link ObjectTable#PROPERTIES}. */

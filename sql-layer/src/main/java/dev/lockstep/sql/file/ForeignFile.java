@@ -101,10 +101,7 @@ public final class ForeignFile {
       writer.offerAllFunctions();
       for (String sql : definitions) {
         try {
-          TextAnalysis.of(
-              sql,
-              writer.connection(),
-              new StatementCompiler(writer.connection()));
+          TextAnalysis.of(sql, writer.connection(), new StatementCompiler(writer.connection()));
           writer.execute(sql);
         } catch (StatementException e) {
           problems.add(e.error().message() + ": " + sql);

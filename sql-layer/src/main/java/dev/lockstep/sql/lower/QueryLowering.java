@@ -273,7 +273,7 @@ final class QueryLowering {
       return ifNull;
     }
     String sql = expressions.checked(value).sql();
-    if (value.is(Form.PARAMETER) ) {
+    if (value.is(Form.PARAMETER)) {
       Use use = ifNull.equals("0") ? Use.OFFSET : Use.LIMIT;
       context.parameters().convert(value, ColumnType.BIGINT, use, null);
     }

@@ -156,7 +156,8 @@ public final class AccessStatements {
   }
 
   /**
-   * Rights that were meant for an unknown schema would open the tables of public. So the standard mode refuses them. SQLite's has only one schema, and warns.
+   * Rights that were meant for an unknown schema would open the tables of public. So the standard
+   * mode refuses them. SQLite's has only one schema, and warns.
    */
   private static AnalyzedStatement inSchema(
       String name, AccessCommand command, Catalog catalog, StatementShape shape)

@@ -257,10 +257,7 @@ final class AnalysisConnection implements AutoCloseable {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {
       compilers.clear();
-      useCompilerOf(
-          compiler == null
-              ? ClientOptions.DEFAULT
-              : compiler.mode().catalog().options());
+      useCompilerOf(compiler == null ? ClientOptions.DEFAULT : compiler.mode().catalog().options());
       compilerSchemaVersion = version;
       schema = null;
       closeCopies();

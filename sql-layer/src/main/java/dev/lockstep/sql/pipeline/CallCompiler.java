@@ -104,8 +104,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
       return compiler.analyzeSql(shape);
     } catch (StatementException e) {
       boolean mayBeProgram =
-           shape.kind() == StatementKind.QUERY
-              && e.error().sqlState().equals(Refusal.UNSUPPORTED);
+          shape.kind() == StatementKind.QUERY && e.error().sqlState().equals(Refusal.UNSUPPORTED);
       ParsedStatement query = mayBeProgram ? tryParse(shape.sql()) : null;
       if (query == null || !calls().computesWithNextValue(query)) {
         throw e;

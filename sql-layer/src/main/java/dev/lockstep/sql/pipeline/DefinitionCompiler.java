@@ -8,7 +8,6 @@ import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionDifferences;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
 import dev.lockstep.sql.ddl.plan.ExpressionTranslator;
-import dev.lockstep.sql.ddl.plan.IdentityColumn;
 import dev.lockstep.sql.ddl.plan.IgnoredClauses;
 import dev.lockstep.sql.ddl.plan.ParentKeys;
 import dev.lockstep.sql.ddl.plan.Plan;
@@ -91,7 +90,7 @@ final class DefinitionCompiler {
     }
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
-    
+
     warnings.addAll(DefinitionDifferences.warnings(definition.tree(), compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(

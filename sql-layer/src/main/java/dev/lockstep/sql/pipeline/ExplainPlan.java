@@ -28,12 +28,8 @@ record ExplainPlan(StatementCompiler compiler) {
         checkMayRun(explaining);
       }
       PlanRequest request =
-          new PlanRequest(
-              clause.analyze(),
-              clause.verbose(),
-              clause.format(),
-              
-              tables(explaining));
+          new PlanRequest(clause.analyze(), clause.verbose(), clause.format(), tables(explaining));
+
       return explaining.map(each -> each.withPlanRequest(request));
     } catch (StatementException e) {
       throw e.tracedBack(sql, shape.sql());

@@ -75,7 +75,6 @@ public final class PlanReport implements AutoCloseable {
   private final String sql;
   private final AnalyzedStatement explaining;
   private final Object[] parameters;
-  
 
   /** The schema on which indexes are tried; null until the first trial. */
   private SchemaCopy copy;
@@ -83,7 +82,7 @@ public final class PlanReport implements AutoCloseable {
   private PlanReport(
       Connection connection, String sql, Object[] parameters, AnalyzedStatement explaining) {
     this.explaining = explaining;
-    
+
     this.connection = connection;
     this.sql = sql;
     this.parameters = parameters;
@@ -154,7 +153,8 @@ public final class PlanReport implements AutoCloseable {
     try {
       for (String definition : definitions) {
         for (AnalyzedStatement each :
-            TextAnalysis.of(definition, copy.connection(), copy.compiler(ClientOptions.DEFAULT)).statements()) {
+            TextAnalysis.of(definition, copy.connection(), copy.compiler(ClientOptions.DEFAULT))
+                .statements()) {
           copy.execute(each.sql());
         }
       }

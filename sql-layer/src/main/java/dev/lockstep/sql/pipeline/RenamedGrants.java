@@ -5,9 +5,7 @@ import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 
 /**
  * Copies the grants of a renamed table, view or sequence, because they belong to its name.
@@ -33,12 +31,12 @@ record RenamedGrants(String from, String to) {
         : null;
   }
 
-  
-
   /** Replicas do not take this for a change of users, which would need an administrator. */
-  AnalyzedStatement copy() { return AnalyzedStatement.ofDefinition(("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s,"
-            + " rights FROM %1$s WHERE kind = 'table' AND object = %s ON CONFLICT DO UPDATE SET"
-            + " rights = rights | excluded.rights")
-        .formatted(AccessTable.TABLE, Words.string(to), Words.string(from)));
+  AnalyzedStatement copy() {
+    return AnalyzedStatement.ofDefinition(
+        ("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s,"
+                + " rights FROM %1$s WHERE kind = 'table' AND object = %s ON CONFLICT DO UPDATE SET"
+                + " rights = rights | excluded.rights")
+            .formatted(AccessTable.TABLE, Words.string(to), Words.string(from)));
   }
 }

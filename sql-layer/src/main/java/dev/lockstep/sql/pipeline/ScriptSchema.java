@@ -224,8 +224,6 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
   }
 
-  
-
   private List<AnalyzedStatement> compileApart(String definition)
       throws StatementException, SQLException {
     try {
@@ -280,13 +278,14 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         : table.called();
   }
 
-  
-
   private ClientOptions options() {
     return present.mode().catalog().options();
   }
 
-  private ClientOptions optionsInZone() { return otherZone == null ? options() : options().with(otherZone.equals(ZoneOffset.UTC) ? null : otherZone);
+  private ClientOptions optionsInZone() {
+    return otherZone == null
+        ? options()
+        : options().with(otherZone.equals(ZoneOffset.UTC) ? null : otherZone);
   }
 
   /** Returns a compiler of its own for the present {@link #schema}, which has cached nothing. */
@@ -295,7 +294,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   }
 
   /** Returns a catalog of the present {@link #model}, with the session's options. */
- Catalog sessionCatalog() throws StatementException, SQLException {
+  Catalog sessionCatalog() throws StatementException, SQLException {
     Schema now = model();
     return new Catalog(schema(), optionsInZone(), () -> now);
   }

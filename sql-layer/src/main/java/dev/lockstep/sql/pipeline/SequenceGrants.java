@@ -86,7 +86,7 @@ record SequenceGrants(Catalog catalog, GrantScope scope) {
   /** Records default privileges, which replicas then grant on each new object. */
   AnalyzedStatement of(AccessCommand.DefaultRights command)
       throws StatementException, SQLException {
-    if (!catalog.convertsValues() ) {
+    if (!catalog.convertsValues()) {
       return asRightsOnAll(command);
     }
     String kind =

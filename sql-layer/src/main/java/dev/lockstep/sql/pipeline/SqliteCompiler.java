@@ -1,7 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.facts.bytecode.DateUse;
 import dev.lockstep.sql.facts.bytecode.Program;

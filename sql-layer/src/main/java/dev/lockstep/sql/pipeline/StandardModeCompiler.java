@@ -95,7 +95,7 @@ final class StandardModeCompiler {
       return translate(written);
     }
     AnalyzedStatement update = compiler.compileOrRefuse(StatementShape.of(nextValue));
-    if ( written.tree() instanceof StatementTree.Read read) {
+    if (written.tree() instanceof StatementTree.Read read) {
       ModeEffects described = update.mode().withDescription(Descriptions.ofNextValue(read));
       update = update.withMode(described, update.columns());
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.ddl.dependency.Migration;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.ddl.dependency.Migration;
 import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.MigratedTables;
@@ -71,17 +71,15 @@ public final class StatementAnalyzer implements AutoCloseable {
 
   /** Opens read-only connections to the file, which must exist and be in WAL mode. */
   public static StatementAnalyzer open(Path file) throws SQLException {
-    StatementAnalyzer analyzer =
-        new StatementAnalyzer(new Shared(), ClientOptions.DEFAULT);
+    StatementAnalyzer analyzer = new StatementAnalyzer(new Shared(), ClientOptions.DEFAULT);
     analyzer.connect(file);
     return analyzer;
   }
 
   /**
-   * Returns the analyzer for the texts of a session with these options. It shares its connections and
-   * its lifetime with this one. Facts about translated SQL are the same for all options.
+   * Returns the analyzer for the texts of a session with these options. It shares its connections
+   * and its lifetime with this one. Facts about translated SQL are the same for all options.
    */
-  
   public StatementAnalyzer in(ClientOptions other) {
     return new StatementAnalyzer(shared, other);
   }

@@ -67,9 +67,11 @@ public final class StatementCompiler {
   }
 
   /** Whether the database is of PostgreSQL's kind. */
- public boolean isStandard() { return mode.isStandard(); }
+  public boolean isStandard() {
+    return mode.isStandard();
+  }
 
- ClientText clientText() {
+  ClientText clientText() {
     return clientText;
   }
 

@@ -97,7 +97,7 @@ final class SystemStatements {
       throws SQLException {
     if (read.tables().stream().noneMatch(each -> each.sqlName().equals(table))) {
       return table;
-    } else if ( catalog.convertsValues()) {
+    } else if (catalog.convertsValues()) {
       boolean readsBoth = read.content().stream().anyMatch(each -> SqlNames.same(each, table));
       return readsBoth ? "" : new QualifiedName(SystemTable.SCHEMA, table).stored();
     }

@@ -165,7 +165,8 @@ public final class TextAnalysis implements AutoCloseable {
     for (int i = 0; i < pieces.size(); i++) {
       String piece = pieces.get(i);
       try {
-        piece = Migration.objectIn(piece) == null ? normalized(piece) : piece; boolean endsRequest = isLast && i == pieces.size() - 1;
+        piece = Migration.objectIn(piece) == null ? normalized(piece) : piece;
+        boolean endsRequest = isLast && i == pieces.size() - 1;
         Routine block = schema.isStandard() ? UnrolledBlock.blockIn(piece) : null;
         List<Piece> translated =
             block == null
@@ -204,7 +205,7 @@ public final class TextAnalysis implements AutoCloseable {
   /** Translates the next statement, which is {@link #normalized}. */
   Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
     ObjectId outdated = Migration.objectIn(sql);
- List<AnalyzedStatement> statements = outdated == null ? onSchemas(sql) : migration(outdated);
+    List<AnalyzedStatement> statements = outdated == null ? onSchemas(sql) : migration(outdated);
     statements = statements == null ? onObjects(sql, isLast) : statements;
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
@@ -217,7 +218,8 @@ public final class TextAnalysis implements AutoCloseable {
     return new Piece(statements, updates);
   }
 
-  private List<AnalyzedStatement> migration(ObjectId object) throws StatementException, SQLException {
+  private List<AnalyzedStatement> migration(ObjectId object)
+      throws StatementException, SQLException {
     new Migration(schema.texts(), schema).migrate(object);
     return schema.takeStatements();
   }
@@ -234,7 +236,8 @@ public final class TextAnalysis implements AutoCloseable {
       return null;
     }
     SchemaSteps steps = new SchemaSteps(schema, step -> onObjects(step, false));
-    new SchemaChanges(schema, schema.namespace(), steps).carryOut(command); return steps.statements();
+    new SchemaChanges(schema, schema.namespace(), steps).carryOut(command);
+    return steps.statements();
   }
 
   private List<AnalyzedStatement> onObjects(String sql, boolean isLast)

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.runtime.error.SqlState;

@@ -1,28 +1,23 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.runtime.error.SqlState;
-import dev.lockstep.sql.runtime.error.Refusal;
-import dev.lockstep.sql.ddl.dependency.Migration;
-import dev.lockstep.sql.ddl.dependency.UtcDefault;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.ddl.dependency.Migration;
+import dev.lockstep.sql.ddl.dependency.UtcDefault;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
+import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
-import dev.lockstep.sql.runtime.value.ColumnType;
-import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.type.Site;
-import dev.lockstep.sql.type.SqlType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,10 +25,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the views, defaults and triggers that ignore the session's time zone, because they have had no
- * {@link Migration}: their text would be lowered with a zone function, and their stored form has none.
+ * Finds the views, defaults and triggers that ignore the session's time zone, because they have had
+ * no {@link Migration}: their text would be lowered with a zone function, and their stored form has
+ * none.
  *
- * <p>All zones share one analysis. So it carries the findings among its warnings, until {@link #checked} knows the session.
+ * <p>All zones share one analysis. So it carries the findings among its warnings, until {@link
+ * #checked} knows the session.
  */
 public final class UtcDefinitions {
   private static final String WARNING =
@@ -53,7 +50,7 @@ public final class UtcDefinitions {
   static AnalyzedStatement addWarnings(
       AnalyzedStatement statement, StatementTree tree, StatementCompiler compiler)
       throws SQLException {
-    if ( tree instanceof Definition) {
+    if (tree instanceof Definition) {
       return statement;
     }
     UtcDefinitions used = new UtcDefinitions(compiler);
@@ -68,10 +65,11 @@ public final class UtcDefinitions {
    *
    * @throws StatementException with 55000 if it has one, and the session is not in UTC
    */
-  public static AnalyzedStatement checked(AnalyzedStatement statement, boolean isInUtc) throws StatementException {
+  public static AnalyzedStatement checked(AnalyzedStatement statement, boolean isInUtc)
+      throws StatementException {
     for (String warning : statement.mode().warnings()) {
       if (!isInUtc && warning.endsWith(WARNING)) {
-        throw Refusal.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, warning);
+        throw Refusal.of(SqlState.NOT_IN_PREREQUISITE_STATE, warning);
       }
     }
     return withoutWarnings(statement);
@@ -128,7 +126,10 @@ public final class UtcDefinitions {
     CatalogTable table = catalog.table(name);
     for (CatalogTable.Column column :
         table == null ? List.<CatalogTable.Column>of() : table.columns()) {
-      UtcDefault old = given.stream().anyMatch(each -> SqlNames.same(each, column.name())) ? null : UtcDefault.of(catalog, table, column);
+      UtcDefault old =
+          given.stream().anyMatch(each -> SqlNames.same(each, column.name()))
+              ? null
+              : UtcDefault.of(catalog, table, column);
       // The migration changes only the text of such a default, so its values are right already.
       if (old != null && old.truthfulText() == null) {
         warnings.add("the default of " + table.name() + "." + column.name() + WARNING);
@@ -137,7 +138,9 @@ public final class UtcDefinitions {
   }
 
   private void check(String label, SchemaObject object) throws SQLException {
-    if (object.row().hasPresentDialect() || DateCalls.readsSessionZone(object.stored().sql())) { return; }
+    if (object.row().hasPresentDialect() || DateCalls.readsSessionZone(object.stored().sql())) {
+      return;
+    }
 
     try {
       Expansion expansion = new Expansion(compiler);

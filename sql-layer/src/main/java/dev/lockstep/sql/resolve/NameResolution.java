@@ -50,9 +50,7 @@ public final class NameResolution {
    */
   public static String ofStatement(String written, Namespace namespace) throws StatementException {
     String sql = BUILT_IN.matcher(written).find() ? Prefixes.withoutBuiltIn(written) : written;
-    if (namespace.isPublicOnly()
-        && !mentionsSchema(sql, namespace.schema())
-        && !isChecked(sql)) {
+    if (namespace.isPublicOnly() && !mentionsSchema(sql, namespace.schema()) && !isChecked(sql)) {
       return sql;
     }
     try {
@@ -77,7 +75,8 @@ public final class NameResolution {
   }
 
   /** A definition may name a missing schema, or need the path of its creation. */
-  private static boolean isChecked(String sql) { return  DEFINITION.matcher(sql).lookingAt();
+  private static boolean isChecked(String sql) {
+    return DEFINITION.matcher(sql).lookingAt();
   }
 
   private static boolean mentionsSchema(String sql, Schema schema) {

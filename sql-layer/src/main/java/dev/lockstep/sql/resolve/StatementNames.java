@@ -84,7 +84,7 @@ final class StatementNames {
 
   /** Some later stages would overlook an unknown schema, and change an object of public. */
   private boolean isMissing(String schema) {
-    return  words.isOneOf(0, "DROP", "ALTER", "COMMENT")
+    return words.isOneOf(0, "DROP", "ALTER", "COMMENT")
         && !SPECIAL.contains(SqlNames.lower(schema));
   }
 
@@ -212,7 +212,7 @@ final class StatementNames {
       return stored;
     }
     // The parser folds no name in quotes.
-    
+
     return SqlNames.quoted(parts.sibling(SqlNames.lower(parts.name())).stored());
   }
 

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.type;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.ArrayType;
 import dev.lockstep.sql.runtime.value.ColumnType;
@@ -121,5 +120,4 @@ public final class TypeNames {
         ? TypeRegistry.named(words.unquoted(0))
         : new EnumType(declared.name(), null);
   }
-
 }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
@@ -84,7 +85,7 @@ final class SchemaCostTest {
           new Schema(
               new SchemaReader()
                   .read(database.connection()).objects().stream().map(this::watch).toList());
-      Catalog catalog = new Catalog(database.connection(), ClientDialect.POSTGRESQL, () -> watched);
+      Catalog catalog = new Catalog(database.connection(), ClientOptions.DEFAULT, () -> watched);
       TextAnalysis.of(
           sql, database.connection(), new StatementCompiler(catalog, new ModeWarnings()));
     }

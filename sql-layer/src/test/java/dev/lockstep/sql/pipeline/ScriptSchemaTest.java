@@ -2,6 +2,7 @@ package dev.lockstep.sql.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
@@ -37,7 +38,7 @@ class ScriptSchemaTest {
         ScriptSchema script =
             new ScriptSchema(
                 database.connection(),
-                database.compiler(ClientDialect.LOCKSTEP),
+                database.compiler(ClientOptions.DEFAULT),
                 Cancellation.ENDLESS)) {
       Set<StoredDefinition> before = Set.copyOf(script.objects());
       script.add(script.compile(ddl));

@@ -463,8 +463,8 @@ final class StatementAnalyzerTest {
     AnalysisCache cache = new AnalysisCache(1);
     Analysis answer = new Analysis(List.of());
     for (int i = 0; i < 5 * AnalysisCache.ANSWERS_MAX; i++) {
-      cache.put(Fact.analysis(ClientOptions.of(ClientDialect.LOCKSTEP)), "SELECT " + i, answer);
-      assertThat(cache.get(Fact.analysis(ClientOptions.of(ClientDialect.LOCKSTEP)), "SELECT 0"))
+      cache.put(Fact.analysis(ClientOptions.DEFAULT), "SELECT " + i, answer);
+      assertThat(cache.get(Fact.analysis(ClientOptions.DEFAULT), "SELECT 0"))
           .as("kept because it is used")
           .isNotNull();
     }

@@ -142,13 +142,13 @@ final class CatalogViews {
   }
 
   /**
-   * Returns a view. The lists of tables and columns include
-   * these views themselves, because tools look there for what they may ask.
+   * Returns a view. The lists of tables and columns include these views themselves, because tools
+   * look there for what they may ask.
    */
   static View<?> named(String owner, String name, DescribedSchema schema)
       throws StatementException, SQLException {
     View<?> view = sourceOf(owner, name).of(schema);
-    
+
     return switch (name) {
       case "tables" -> view.followedBy(ownTables());
       case "columns" -> view.followedBy(ownColumns(schema));

@@ -260,7 +260,7 @@ final class DescribedSchema {
    * bigint.
    */
   private List<ColumnType> withDeclaredKeys(List<ColumnType> bound, StatementTypes described) {
-    if ( described.columns().size() != bound.size()) {
+    if (described.columns().size() != bound.size()) {
       return bound;
     }
     List<ColumnType> types = new ArrayList<>();

@@ -141,7 +141,6 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
         .formatted(name.equals("?1") ? "CAST(?1 AS TEXT)" : name, OidForms.NO_NAME);
   }
 
-  
   private String asArray(DescribedSchema schema) throws SQLException {
     if (type == Type.OID) {
       return "CAST(?1 AS BIGINT[])";
@@ -152,12 +151,13 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
         .formatted(ofText("lockstep_oid", byKey(type, schema)));
   }
 
-  private String asOid(Bound operand, Known known, OidValues oids) throws StatementException, SQLException { if (known == null) {
+  private String asOid(Bound operand, Known known, OidValues oids)
+      throws StatementException, SQLException {
+    if (known == null) {
       return "CAST(?1 AS BIGINT)";
     }
     oids.add(node, known);
-    return  "CAST(" + oids.numberOf("?1", operand, List.of()) + " AS BIGINT)"
-        ;
+    return "CAST(" + oids.numberOf("?1", operand, List.of()) + " AS BIGINT)";
   }
 
   private String ofLiteral(String written, OidValues oids, DescribedSchema schema)

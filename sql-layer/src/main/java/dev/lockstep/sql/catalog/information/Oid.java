@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * An object's identifier in its two forms. A column of OIDs shows the number, and a {@code regclass} the name.
+ * An object's identifier in its two forms. A column of OIDs shows the number, and a {@code
+ * regclass} the name.
  *
  * <p>The model gives each object a number, after which {@link ObjectNumbers#STRIDE} numbers are
  * free. The constants below divide those among the things that have no object of their own.
@@ -72,5 +73,4 @@ record Oid(long number, String name) {
   Oid part(int offset, String suffix) {
     return new Oid(number + offset, name + suffix);
   }
-
 }

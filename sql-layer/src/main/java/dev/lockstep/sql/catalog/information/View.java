@@ -34,7 +34,11 @@ final class View<T> {
   }
 
   /** A column, with its type in SQL and the value for each row's number. */
-  private record Column(String name, String type, Kind kind, IntFunction<?> value) { String storedType() { return kind == Kind.OID ? "BIGINT" : type; } }
+  private record Column(String name, String type, Kind kind, IntFunction<?> value) {
+    String storedType() {
+      return kind == Kind.OID ? "BIGINT" : type;
+    }
+  }
 
   /**
    * A join would read the rows of a view again for each row of the other side. So a larger view

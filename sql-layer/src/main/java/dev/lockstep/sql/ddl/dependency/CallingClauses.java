@@ -142,8 +142,7 @@ final class CallingClauses {
 
   private String translated(Caller caller) throws StatementException, SQLException {
     TableText fresh =
-        TableText.stored(
-            workspace.compileAnew(definition.name(), withWritten(caller)));
+        TableText.stored(workspace.compileAnew(definition.name(), withWritten(caller)));
     return fresh.expressionText(fresh.computations().get(caller.place()).get(caller.position()));
   }
 

@@ -19,6 +19,7 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -29,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Gives the views and triggers of earlier releases, and of SQLite's kind, the present translation.
@@ -38,6 +40,9 @@ import java.util.Set;
 public final class Migration {
   /** The two forms of a view or trigger after its migration. */
   private record Forms(String stored, String written) {}
+
+  /** Finds every stored form that reads the clock, which saves parsing the other tables. */
+  private static final Pattern CLOCK = Pattern.compile("(?i)'now'|current_(date|time)");
 
   private final Workspace workspace;
   private final SchemaPatch patch;
@@ -62,7 +67,9 @@ public final class Migration {
       return null;
     }
     Words words = Words.of(sql);
-    return words.size() == 4 && words.are(0, "ALTER") && words.isOneOf(1, "TABLE", "VIEW", "TRIGGER")
+    return words.size() == 4
+            && words.are(0, "ALTER")
+            && words.isOneOf(1, "TABLE", "VIEW", "TRIGGER")
         ? new ObjectId(words.are(1, "TRIGGER"), words.unquoted(2))
         : null;
   }
@@ -82,8 +89,9 @@ public final class Migration {
       return false;
     }
     return object.kind() == Kind.TABLE
-        ? !truthfulDefaults(object, catalog).isEmpty()
-        : hasSource(object) && !object.row().hasPresentDialect();
+        ? CLOCK.matcher(object.stored().sql()).find()
+            && !truthfulDefaults(object, catalog).isEmpty()
+        : !object.row().hasPresentDialect() && hasSource(object);
   }
 
   private static boolean hasSource(SchemaObject object) {
@@ -123,7 +131,8 @@ public final class Migration {
     }
     Forms forms = translate(object);
     if (forms == null) {
-      return object.stored().label() + " stays as it is stored: its text is invalid, or means something else";
+      return object.stored().label()
+          + " stays as it is stored: its text is invalid, or means something else";
     }
     List<SchemaObject> users = new ArrayList<>();
     if (!forms.stored().equals(object.stored().sql())) {
@@ -146,10 +155,12 @@ public final class Migration {
   }
 
   /** A stored form holds for the types that the columns of its views had. */
-  private void follow(SchemaObject user, SchemaObject view) throws StatementException, SQLException {
+  private void follow(SchemaObject user, SchemaObject view)
+      throws StatementException, SQLException {
     Forms forms = translate(user);
     if (forms == null) {
-      throw Dependents.refusal("translate " + view.stored().label() + " again", user.stored().label());
+      throw Dependents.refusal(
+          "translate " + view.stored().label() + " again", user.stored().label());
     }
     overwrite(user, forms);
   }
@@ -178,7 +189,11 @@ public final class Migration {
 
   /** Returns null unless the present translation keeps a view's columns, or a trigger's values. */
   private Forms translate(SchemaObject object) throws StatementException, SQLException {
-    if (!hasSource(object) || object.parsedWritten() == null || OldText.dependsOnJoinOrder(object)) {
+    String written =
+        hasSource(object) && object.parsedWritten() != null
+            ? OldText.withJoinOrder(object, workspace.catalog())
+            : null;
+    if (written == null) {
       return null;
     } else if (object.kind() == Kind.TRIGGER) {
       boolean readsClockInUtc =
@@ -186,14 +201,18 @@ public final class Migration {
       return formsOf(
           object,
           readsClockInUtc
-              ? UtcClocks.pinned(object.writtenText(), text -> Retranslation.of(object.stored(), text, workspace))
-              : object.writtenText());
+              ? UtcClocks.pinned(
+                  written, text -> Retranslation.of(object.stored(), text, workspace))
+              : written);
     }
     List<String> names = columnNames(object.stored().sql());
     if (names == null) {
       return null;
     }
-    for (String text : List.of(object.writtenText(), OldText.withColumnNames(object.parsedWritten(), names))) {
+    for (String text :
+        List.of(
+            written,
+            OldText.withColumnNames(ParsedStatement.of(written, Dialect.EXTENDED), names))) {
       Forms forms = formsOf(object, text);
       if (forms != null && names.equals(columnNames(forms.stored()))) {
         return forms;
@@ -213,7 +232,8 @@ public final class Migration {
       return null;
     }
     try {
-      List<String> labels = workspace.catalog().labels("SELECT * FROM (" + view.query().span().in(stored) + ")");
+      List<String> labels =
+          workspace.catalog().labels("SELECT * FROM (" + view.query().span().in(stored) + ")");
       return view.columns().isEmpty() ? labels : view.columns();
     } catch (InvalidStatementException broken) {
       return null;
@@ -221,7 +241,8 @@ public final class Migration {
   }
 
   private boolean keepsTypes(SchemaObject view, Forms forms) throws SQLException {
-    Definition.CreateView next = (Definition.CreateView) SqlTexts.tryParse(forms.written(), Dialect.EXTENDED);
+    Definition.CreateView next =
+        (Definition.CreateView) SqlTexts.tryParse(forms.written(), Dialect.EXTENDED);
     List<ColumnType> before = resultTypes("SELECT * FROM " + SqlNames.quoted(view.name()));
     return !before.isEmpty() && before.equals(resultTypes(next.query().span().in(forms.written())));
   }
@@ -243,7 +264,8 @@ public final class Migration {
     EditedText text = new EditedText(written.sql());
     truthfulDefaults(table, workspace.catalog())
         .forEach((column, value) -> {
-          for (Constraint old : computations.getOrDefault(TableText.Place.ofDefault(column), List.of())) {
+          for (Constraint old :
+              computations.getOrDefault(TableText.Place.ofDefault(column), List.of())) {
             text.replace(TableText.expression(old).span(), value);
           }
         });

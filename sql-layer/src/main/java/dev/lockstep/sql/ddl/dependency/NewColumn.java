@@ -40,11 +40,12 @@ public final class NewColumn {
       if (text == null || SqlTexts.hasGeneratedCode(text)) {
         continue;
       }
-      
+
       // The text may be invalid in the middle of a migration.
       String stored = Retranslation.of(object, text, workspace);
       if (stored != null && !SqlTexts.areAlike(stored, object.sql())) {
-        Retranslation.requirePresentMeaning(object, text, workspace); overwrite.set(object, Words.string(stored));
+        Retranslation.requirePresentMeaning(object, text, workspace);
+        overwrite.set(object, Words.string(stored));
         texts.supersede(object.sql());
         texts.record(stored, text);
       }

@@ -232,8 +232,7 @@ public final class Recompilation {
       try {
         List<AnalyzedStatement> translation =
             workspace.inZone(
-                zones.getOrDefault(object, workspace.zone()),
-                () -> workspace.compile(text));
+                zones.getOrDefault(object, workspace.zone()), () -> workspace.compile(text));
         texts.supersede(object.sql());
         texts.record(CreateText.of(text, Dialect.EXTENDED), translation);
         workspace.add(translation);

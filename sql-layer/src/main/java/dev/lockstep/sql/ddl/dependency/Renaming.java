@@ -96,7 +96,7 @@ final class Renaming {
   private void translateRowUsers(Schema renamed) throws SQLException {
     Overwrite overwrite = new Overwrite();
     for (Map.Entry<SchemaObject, String> written : writtenTexts.entrySet()) {
-      
+
       String text = written.getValue();
       if (rowUsers.contains(written.getKey()) && text != null) {
         StoredDefinition object = renamed.object(written.getKey().id()).stored();
@@ -137,7 +137,8 @@ final class Renaming {
     if (isViewOrTrigger(object)
         && mentions.waysOf(rename.table(), rename.column()).contains(Mention.Way.ROW)
         && !SqlTexts.hasGeneratedCode(object.writtenText())) {
-      Retranslation.requirePresentMeaning(object.stored(), object.writtenText(), workspace); rowUsers.add(object);
+      Retranslation.requirePresentMeaning(object.stored(), object.writtenText(), workspace);
+      rowUsers.add(object);
     }
     return new RenamedText(object.writtenText(), mentions, rename, catalog)
         .text(usesImpliedLabel(object, mentions));

@@ -38,7 +38,9 @@ final class Retranslation {
       return;
     }
     String stored = of(object, text, workspace);
-    if (stored == null || !SqlTexts.areAlike(stored, object.sql()) || OldText.dependsOnJoinOrder(known)) {
+    if (stored == null
+        || !SqlTexts.areAlike(stored, object.sql())
+        || OldText.dependsOnJoinOrder(known)) {
       throw Refusal.of(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           object.label()

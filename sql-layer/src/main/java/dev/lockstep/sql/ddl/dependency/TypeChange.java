@@ -208,8 +208,7 @@ public final class TypeChange {
       source.replace(old.span(), "");
     }
     try {
-      return TableText.stored(
-          workspace.compileAnew(definition.name(), source.current()));
+      return TableText.stored(workspace.compileAnew(definition.name(), source.current()));
     } catch (StatementException e) {
       throw dependents.misfit("a check or generated column", e);
     }

@@ -1,11 +1,9 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.runtime.function.ZoneFunctions;
 import dev.lockstep.sql.ddl.source.SqlTexts;
-import dev.lockstep.sql.syntax.EditedText;
-import dev.lockstep.sql.syntax.text.Span;
-import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.runtime.function.ZoneFunctions;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.List;
@@ -54,7 +52,11 @@ final class UtcClocks {
     String name = words.unquoted(first);
     String inUtc =
         switch (SqlNames.lower(name)) {
-          case "now", "current_timestamp", "transaction_timestamp", "statement_timestamp", "clock_timestamp" ->
+          case "now",
+              "current_timestamp",
+              "transaction_timestamp",
+              "statement_timestamp",
+              "clock_timestamp" ->
               "(%s%s AT TIME ZONE 'UTC')".formatted(name, arguments);
           case "localtimestamp" -> "(CURRENT_TIMESTAMP%s AT TIME ZONE 'UTC')".formatted(arguments);
           case "current_date" -> "(CAST(now() AT TIME ZONE 'UTC' AS DATE))";

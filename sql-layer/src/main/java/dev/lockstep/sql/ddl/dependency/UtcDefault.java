@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * The default of a column of local times, whose stored form computes in UTC although its text would
- * follow the session's zone. Earlier releases and the switch from SQLite's kind leave such defaults.
+ * follow the session's zone. Earlier releases and the switch from SQLite's kind leave such
+ * defaults.
  */
 public record UtcDefault(Catalog catalog, CatalogTable table, CatalogTable.Column column) {
   /** Returns null if the column has no such default. */
@@ -46,7 +47,8 @@ public record UtcDefault(Catalog catalog, CatalogTable table, CatalogTable.Colum
   private String lowered(String text) throws SQLException {
     try {
       return new StandardTranslator(catalog)
-          .translateExpression(text, Dialect.EXTENDED, Site.Destination.DEFAULT, table, column.name())
+          .translateExpression(
+              text, Dialect.EXTENDED, Site.Destination.DEFAULT, table, column.name())
           .sql();
     } catch (StatementException untranslatable) {
       return null;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.ddl.dependency;
 
-import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.source.CatalogChanges;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -45,8 +45,7 @@ public interface Workspace {
   AnalyzedStatement compileWithoutTriggers(String write) throws StatementException, SQLException;
 
   /** Returns the stored form of a CREATE TABLE, as if the table did not exist yet. */
-  String compileAnew(String table, String createTable)
-      throws StatementException, SQLException;
+  String compileAnew(String table, String createTable) throws StatementException, SQLException;
 
   /** Returns the time zone in which checks and indexes are translated. */
   ZoneId zone();

@@ -52,20 +52,29 @@ public final class WrittenSchema {
     return new WrittenObjects(workspace.catalog(), texts, workspace);
   }
 
-  /** Adds the switch to the standard mode. The definitions from before it become the texts, and get their {@link Migration}. */
+  /**
+   * Adds the switch to the standard mode. The definitions from before it become the texts, and get
+   * their {@link Migration}.
+   */
   public void switchMode(List<AnalyzedStatement> statements)
       throws StatementException, SQLException {
     Map<String, StoredDefinition> before = objects();
     workspace.add(statements);
-    Map<String, StoredDefinition> after = objectsUnlessFailed(); after.forEach((key, now) -> {
-          StoredDefinition old = before.get(key);
-          if (old != null
-              && SqlTexts.hasOneReading(old.sql())
-              && CreateText.of(old.sql(), Dialect.SQLITE) != null
-              && !Feed.isView(old.sql())) {
-            texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
-          } else {
-            texts.recordDerived(now.sql()); } }); if (!after.isEmpty()) { new Migration(texts, workspace).migrateAll(); }
+    Map<String, StoredDefinition> after = objectsUnlessFailed();
+    after.forEach((key, now) -> {
+      StoredDefinition old = before.get(key);
+      if (old != null
+          && SqlTexts.hasOneReading(old.sql())
+          && CreateText.of(old.sql(), Dialect.SQLITE) != null
+          && !Feed.isView(old.sql())) {
+        texts.record(now.sql(), TableText.withoutTypeChecks(old.sql()));
+      } else {
+        texts.recordDerived(now.sql());
+      }
+    });
+    if (!after.isEmpty()) {
+      new Migration(texts, workspace).migrateAll();
+    }
   }
 
   /** Adds the creation of a table, view, index or trigger. */
@@ -96,9 +105,7 @@ public final class WrittenSchema {
   /** A table has no dialect, because its clauses may be of different ages. */
   private void recordDialect(CreateText stored) throws SQLException {
     if (stored != null && !stored.kind().equals("TABLE")) {
-      workspace
-          .catalogChanges()
-          .describe(idOf(stored), CatalogRow::withPresentDialect);
+      workspace.catalogChanges().describe(idOf(stored), CatalogRow::withPresentDialect);
     }
   }
 

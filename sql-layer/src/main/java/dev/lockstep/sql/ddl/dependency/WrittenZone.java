@@ -58,13 +58,11 @@ final class WrittenZone {
 
   static ZoneId ofIndex(StoredDefinition index, String text, Workspace workspace)
       throws StatementException, SQLException {
-    
+
     return find(
         index.label(),
         index.sql(),
-        zone ->
-            workspace.inZone(
-                zone, () -> Retranslation.of(index, text, workspace)),
+        zone -> workspace.inZone(zone, () -> Retranslation.of(index, text, workspace)),
         workspace);
   }
 
@@ -84,7 +82,7 @@ final class WrittenZone {
 
   private TableText tableIn(ZoneId zone) throws SQLException {
     if (!translations.containsKey(zone)) {
-      
+
       try {
         String stored =
             workspace.inZone(zone, () -> workspace.compileAnew(definition.name(), source));

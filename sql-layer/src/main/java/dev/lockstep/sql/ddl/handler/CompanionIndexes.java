@@ -163,7 +163,7 @@ record CompanionIndexes(Workspace workspace, Definer steps) {
 
   /**
    * Whether a table's indexes on enums have companions. A table from before format 6 gets them only
-   * with a statement that builds an index anyway. 
+   * with a statement that builds an index anyway.
    */
   private boolean getsRanks(
       StoredDefinition table, StatementTree definition, List<StoredDefinition> objects)

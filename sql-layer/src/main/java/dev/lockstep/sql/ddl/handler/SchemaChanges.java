@@ -1,6 +1,5 @@
 package dev.lockstep.sql.ddl.handler;
 
-import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.ObjectId;
@@ -8,6 +7,7 @@ import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.legacy.schema.SchemaView;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Carries out CREATE, ALTER and DROP SCHEMA, and SET SCHEMA, through simpler statements on the
- * objects. 
+ * objects.
  */
 public final class SchemaChanges {
   private static final Pattern MENTION = Pattern.compile("(?is)(?:CREATE|ALTER|DROP)\\b.*?SCHEMA");
@@ -50,7 +50,8 @@ public final class SchemaChanges {
           Kind.INTERNAL);
 
   /** The tables that migration tools create before the first migration runs. */
-  private static final Set<String> HISTORY = Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
+  private static final Set<String> HISTORY =
+      Set.of("flyway_schema_history", "databasechangelog", "databasechangeloglock");
 
   /** Takes the steps. Their names are stored names. */
   public interface Steps {
@@ -100,12 +101,15 @@ public final class SchemaChanges {
       case Utility.DropSchema drop -> drop(drop);
       case Utility.EmptySchema empty -> dropObjects(existing(empty.name()));
       case Utility.RenameSchema rename -> rename(rename);
-      case Utility.SetSchema move -> new SchemaMove(workspace, steps, existing(move.schema())).of(move, namespace);
+      case Utility.SetSchema move ->
+          new SchemaMove(workspace, steps, existing(move.schema())).of(move, namespace);
     }
   }
 
   /**
-   * Refuses to drop the view that stores a schema. A tool that drops all views thus fails, and wipes no other schema. */
+   * Refuses to drop the view that stores a schema. A tool that drops all views thus fails, and
+   * wipes no other schema.
+   */
   static void refuseDropOfView(String name, Schema model) throws StatementException {
     SchemaObject view = model.relation(name);
     if (view != null && view.kind() == Kind.SCHEMA) {
@@ -133,7 +137,9 @@ public final class SchemaChanges {
     String existing = workspace.model().schemaNamed(name);
     if (existing != null) {
       // DROP SCHEMA leaves public in place, and scripts then create it again.
-      boolean isHarmless = SqlNames.same(name, Schema.PUBLIC) || (existing.equals(Schema.PUBLIC) && firstObject() == null);
+      boolean isHarmless =
+          SqlNames.same(name, Schema.PUBLIC)
+              || (existing.equals(Schema.PUBLIC) && firstObject() == null);
       if (!ifNotExists && !isHarmless) {
         throw Refusal.of(SqlState.DUPLICATE_SCHEMA, "the schema " + name + " exists already");
       }
@@ -170,7 +176,8 @@ public final class SchemaChanges {
       } else if (schema == null) {
         throw missing(name);
       } else if (schema.equals(Schema.PUBLIC) && !SqlNames.same(name, Schema.PUBLIC)) {
-        dropSecondName(name, drop.cascades()); continue;
+        dropSecondName(name, drop.cascades());
+        continue;
       } else if (drop.cascades()) {
         dropObjects(schema);
       }
@@ -182,12 +189,16 @@ public final class SchemaChanges {
    * Nothing tells under which of its names an object of public was created. So CASCADE could remove
    * those of another application too.
    */
-  private void dropSecondName(String name, boolean cascades) throws StatementException, SQLException {
+  private void dropSecondName(String name, boolean cascades)
+      throws StatementException, SQLException {
     String object = firstObject();
     if (object != null) {
       String problem = "the schema " + name + " still has " + object;
       throw cascades
-          ? Refusal.unsupported(problem + ", and CASCADE would drop all of public with it; drop the objects by name, or the database")
+          ? Refusal.unsupported(
+              problem
+                  + ", and CASCADE would drop all of public with it; drop the objects by name, or"
+                  + " the database")
           : Refusal.of(SqlState.DEPENDENT_OBJECTS_STILL_EXIST, problem);
     }
     steps.addVerbatim("DROP VIEW " + SchemaNameView.NAME);

@@ -112,7 +112,7 @@ final class DefinitionHints {
 
   /** Declares an inverted index. Returns false if no key of it would have terms. */
   private boolean invert(Hint.SearchIndex index) throws SQLException {
-    if ( !catalog.indexes().hasRowid(index.table().name())) {
+    if (!catalog.indexes().hasRowid(index.table().name())) {
       return false;
     }
     String keys = GinDefinition.written(index, words);

@@ -1,7 +1,5 @@
 package dev.lockstep.sql.ddl.hint;
 
-import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -9,7 +7,6 @@ import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -38,7 +35,6 @@ final class SessionSettings {
 
   private static final Map<String, Fixed> FIXED =
       Map.of(
-          
           "client_encoding", new Fixed("utf-?8|unicode", "texts are always Unicode"),
           "standard_conforming_strings", new Fixed(ON, "write E'…' for a text with escapes"),
           "datestyle",
@@ -53,10 +49,10 @@ final class SessionSettings {
   private SessionSettings() {}
 
   static Hints translate(Utility.Setting setting) throws StatementException {
-    refuseIfOfTheDriver(setting.name()); String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
+    refuseIfOfTheDriver(setting.name());
+    String query = "SELECT " + Words.string(setting.value()) + " AS set_config";
     return new Hints(
-        setting.isQuery() ? query : "",
-        List.of(warning(setting.name(),  setting.value())));
+        setting.isQuery() ? query : "", List.of(warning(setting.name(), setting.value())));
   }
 
   static Hints reset(String name) throws StatementException {
@@ -66,8 +62,7 @@ final class SessionSettings {
 
   /** A node cannot change what the driver keeps, and skipping the change would alter results. */
   private static void refuseIfOfTheDriver(String name) throws StatementException {
-    if (name.contains(".")
-        || name.equals(SearchPath.SETTING) || name.matches("timezone|all")) {
+    if (name.contains(".") || name.equals(SearchPath.SETTING) || name.matches("timezone|all")) {
       throw Refusal.unsupported(
           "the setting "
               + name

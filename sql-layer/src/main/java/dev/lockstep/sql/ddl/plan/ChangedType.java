@@ -97,14 +97,13 @@ final class ChangedType {
 
   /**
    * Whether an INTEGER PRIMARY KEY keeps its declaration under a new type. It already has 64 bits,
-   * and SQLite generates its values only if the type name is exactly INTEGER. 
+   * and SQLite generates its values only if the type name is exactly INTEGER.
    */
   private boolean staysRowid(ColumnType type) {
     return type.kind() == ColumnType.Kind.INTEGER
         && (type.equals(ColumnType.INTEGER)
             || table.hasAutoincrement()
-            || !catalog.convertsValues()
-            );
+            || !catalog.convertsValues());
   }
 
   private List<String> rebuild(String changed, ColumnType type, String using, boolean isRowid)

@@ -17,7 +17,6 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.Expression;
-import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SequenceOption;
 import dev.lockstep.sql.syntax.TypeName;
 import dev.lockstep.sql.syntax.text.SourceText;
@@ -66,11 +65,7 @@ public final class IdentityColumn {
     }
     Definition.Column other =
         catalog.convertsValues()
-            ? numbered.stream()
-                .filter(
-                    each -> !suitsCounter(table, each))
-                .findFirst()
-                .orElse(null)
+            ? numbered.stream().filter(each -> !suitsCounter(table, each)).findFirst().orElse(null)
             : null;
     List<String> statements =
         other == null
@@ -100,10 +95,11 @@ public final class IdentityColumn {
     return SERIAL_TYPES.contains(SqlNames.upper(text.of(text.firstToken(type.span()))));
   }
 
-  private static boolean suitsCounter(
-      TableModel table, Definition.Column column) {
+  private static boolean suitsCounter(TableModel table, Definition.Column column) {
     List<Clause> keys = table.clauses(TableModel.Kind.PRIMARY_KEY);
-    return !keys.isEmpty() && keys.get(0).columns().size() == 1 && keys.get(0).covers(column.name())
+    return !keys.isEmpty()
+        && keys.get(0).columns().size() == 1
+        && keys.get(0).covers(column.name())
         && !SequenceOptions.setEnd(identityOf(column).options())
         && identityOf(column).options().stream()
             .noneMatch(option ->

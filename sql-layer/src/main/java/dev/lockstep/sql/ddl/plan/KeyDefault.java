@@ -23,13 +23,12 @@ final class KeyDefault {
 
   /**
    * Does the same for a key that has been the rowid so far. The key gets the type that its author
-   * wrote. 
+   * wrote.
    */
   static String honouredForRowid(TableModel table, Catalog catalog)
       throws InvalidStatementException, SQLException {
     CatalogTable present = catalog.table(table.name());
-    ColumnType written =
-         catalog.writtenType(present, present.column(table.rowidAlias()));
+    ColumnType written = catalog.writtenType(present, present.column(table.rowidAlias()));
     if (table.isStrict() || written.equals(ColumnType.INTEGER)) {
       return honoured(table);
     }

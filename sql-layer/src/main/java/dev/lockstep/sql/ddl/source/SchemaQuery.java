@@ -72,12 +72,11 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
     if (sql.equals(SchemaReader.CATALOG_QUERY) && ObjectTable.exists(database)) {
       return statement.withSql(StoredCatalog.DEFINING_ROWS);
     }
-    
+
     if (statement.kind() != StatementKind.QUERY
         || statement.writes()
         || statement.lock() != null
         || !SqlNames.lower(sql).contains("sqlite_")
-        
         || !WrittenTexts.hasTable(database)
         || !(SqlParser.tryParse(sql) instanceof StatementTree.Read read)) {
       return statement;

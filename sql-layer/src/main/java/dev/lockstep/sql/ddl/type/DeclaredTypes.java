@@ -59,8 +59,10 @@ public final class DeclaredTypes {
   }
 
   /** Returns what SQLite is to store for a type that a client has written. */
-  public static String storedName(TypeName written, ColumnType type) { if (type.custom() != null) { return type.sql();
-    } else if (!becomesWide(written) ) {
+  public static String storedName(TypeName written, ColumnType type) {
+    if (type.custom() != null) {
+      return type.sql();
+    } else if (!becomesWide(written)) {
       return UnknownTypes.stored(written.text());
     }
     String modifiers = String.join(",", written.modifiers());

@@ -13,7 +13,6 @@ import dev.lockstep.sql.catalog.SequenceLimits;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.Feed;
-import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;

@@ -46,8 +46,7 @@ public final class QueryTranslation {
   /**
    * Respells what SQLite writes otherwise in a statement of the standard mode, before it is bound.
    */
-  public static String respelled(ParsedStatement statement)
-      throws StatementException {
+  public static String respelled(ParsedStatement statement) throws StatementException {
     try {
       return Spellings.respell(statement, /* isStandard= */ true);
     } catch (UntranslatableException e) {

@@ -185,10 +185,8 @@ public final class Comparisons {
       if (operand.isLong() && common.is(Kind.REAL)) {
         converted.add(context.longDecimals().nearestReal(operand).withWide(null));
         continue;
-      } else if (operand.adapts()
-          && common.isWide()
-          
-          && LongDecimals.areKeptAt(context.site())) {
+      } else if (operand.adapts() && common.isWide() && LongDecimals.areKeptAt(context.site())) {
+
         converted.add(
             context.conversions().toWide(operand, ColumnType.NUMERIC.widened(), Use.COMPARE, null));
         continue;

@@ -57,7 +57,7 @@ public final class Conversions {
     String sql = zones.forConversion(type.isWide() ? operand.exact() : operand, type);
     if (type.custom() != null) {
       return Coercion.call(sql, type.custom(), use, column);
-    } else if (type.isWide() ) {
+    } else if (type.isWide()) {
       return Coercion.call(sql, type, use, column);
     }
     restrictParameters(operand, type, use);

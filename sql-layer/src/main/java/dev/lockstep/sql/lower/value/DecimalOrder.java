@@ -90,27 +90,28 @@ public final class DecimalOrder {
   /** Returns the keys by which a long value sorts. */
   public List<String> sortKeys(Operand value) {
     boolean isSlow = !LongDecimals.isPlain(value) && !LongDecimals.faster(value).canRepeatUnits();
-    return isSlow || value.isVolatile() ? List.of(key(value)) : pair(value, LongDecimals.faster(value));
+    return isSlow || value.isVolatile()
+        ? List.of(key(value))
+        : pair(value, LongDecimals.faster(value));
   }
 
   private List<String> pair(Operand value, Calculation exact) {
-     if (LongDecimals.isPlain(value)) {
+    if (LongDecimals.isPlain(value)) {
       return keysOfColumn(value.exact().sql());
     }
-    
+
     ShortQuotient quotient = ShortQuotient.of(value, context);
     if (quotient != null) {
       return marked(
-          quotient.either(quotient.value(), exact.callFor( "head")),
-          quotient.either("''", exact.callFor( "tail")));
+          quotient.either(quotient.value(), exact.callFor("head")),
+          quotient.either("''", exact.callFor("tail")));
     }
-    return marked(
-        exact.ifLong(exact.callFor( "head")),
-        exact.ifLong(exact.callFor( "tail"), "''"));
+    return marked(exact.ifLong(exact.callFor("head")), exact.ifLong(exact.callFor("tail"), "''"));
   }
 
   /** Returns the one key by which a number sorts. */
-  public String key(Operand value) { return TypeMarker.around(Calculation.of(value).callFor("key"), SqlType.TEXT);
+  public String key(Operand value) {
+    return TypeMarker.around(Calculation.of(value).callFor("key"), SqlType.TEXT);
   }
 
   /**
@@ -214,7 +215,7 @@ public final class DecimalOrder {
     } else if (value.isLong()) {
       return pair(value, Calculation.of(value));
     }
-    return List.of(value.sql(),  "''");
+    return List.of(value.sql(), "''");
   }
 
   /**

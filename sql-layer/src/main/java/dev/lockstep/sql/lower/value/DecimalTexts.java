@@ -63,7 +63,7 @@ public final class DecimalTexts {
     if (node.is(Form.ARITHMETIC) || node.is(Form.SIGN)) {
       return node.operands().stream().allMatch(DecimalTexts::hasKnownScale);
     }
-    SqlType type =  node.isCallOf("avg") ? node.operand(0).type() : node.type();
+    SqlType type = node.isCallOf("avg") ? node.operand(0).type() : node.type();
     return node.literal() instanceof Number
         || (type.isNumber() && type.scale() >= 0 && !type.hasMixedScale());
   }

@@ -5,7 +5,6 @@ import dev.lockstep.sql.bind.tree.Meaning;
 import dev.lockstep.sql.bind.tree.Reference;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.value.Coercion;
-import dev.lockstep.sql.runtime.value.Decimals;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.runtime.value.WideDecimal;
 import dev.lockstep.sql.syntax.Expression.Form;
@@ -23,7 +22,6 @@ import java.util.List;
  * Gives each decimal that may be long its {@linkplain Operand#wide wide form}. A place that can
  * take all digits asks for that form. Any other gets a number or an error, and so never misreads a
  * text.
- 
  */
 public final class LongDecimals {
   private static final Calculation FLOAT_ONE = Calculation.of(Operand.of("1", SqlType.REAL));
@@ -62,7 +60,7 @@ public final class LongDecimals {
 
   /** Takes SQL that gives a value as columns of its type hold it. */
   public Operand ofStored(Operand stored) {
-    if (!stored.type().isWide() ) {
+    if (!stored.type().isWide()) {
       return stored;
     }
     Bound node = stored.node();
@@ -115,7 +113,6 @@ public final class LongDecimals {
         calculation != null
             && calculation.type().hasManyDigits()
             && areKeptAt(context.site(), value.bound())
-            
             && !mayBeIndexed(value.bound(), calculation);
     return isKept ? withAllDigits(value) : value;
   }
@@ -145,7 +142,8 @@ public final class LongDecimals {
     return value.withWide(TypeMarker.aroundWide(sql, value.type()));
   }
 
-  private static String wide(Calculation exact) { return TypeMarker.aroundWide(exact.ifLong(exact.callFor("value")), exact.type());
+  private static String wide(Calculation exact) {
+    return TypeMarker.aroundWide(exact.ifLong(exact.callFor("value")), exact.type());
   }
 
   /**
@@ -173,8 +171,8 @@ public final class LongDecimals {
 
   /** Returns a result of a query as a column of the given type holds it. */
   public Operand asResult(Operand value, SqlType type) {
-    
-    if (!value.isLong() || !type.isWide() ) {
+
+    if (!value.isLong() || !type.isWide()) {
       return value.withWide(null);
     }
     return value.otherForms() instanceof PlainSum sum
@@ -226,7 +224,6 @@ public final class LongDecimals {
     boolean wasRounded =
         original.isLong()
             && original.type().scale() < 0
-            
             && !isTableColumn(original)
             && (original.node() == null
                 || original

@@ -46,7 +46,6 @@ public record ShortQuotient(String test, String value) {
     int places = scale - division.divisor().type().scale();
     if (scale < dividend.type().scale()
         || places < 0
-        
         || RowRules.readsComputed(quotient.bound())
         || !RowRules.apply(
             context, RewriteRule.INTEGER_ARITHMETIC, quotient.bound(), "lockstep_exact")) {

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a bound {@code Float} and its literal one value in a REAL column. The Float is stored as the literal is. Keys and older rows hold it widened, so a
- * constant that is compared with such a column matches both {@link FloatForms}.
+ * Makes a bound {@code Float} and its literal one value in a REAL column. The Float is stored as
+ * the literal is. Keys and older rows hold it widened, so a constant that is compared with such a
+ * column matches both {@link FloatForms}.
  */
 public record SingleReals(Context context) {
   /** The SQL of a compared value, and of its lower and higher form if the client has given it. */
@@ -31,9 +32,7 @@ public record SingleReals(Context context) {
 
   private boolean apply() {
     Site site = context.site();
-    return  site.destination() == Site.Destination.STATEMENT
-        && !site.isStored()
-        ;
+    return site.destination() == Site.Destination.STATEMENT && !site.isStored();
   }
 
   /**

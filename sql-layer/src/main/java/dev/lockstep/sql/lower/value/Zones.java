@@ -59,8 +59,7 @@ public final class Zones {
         && type.custom() instanceof ArrayType array
         && SqlType.of(array.element()).hasZone()
         && site.destination() != Site.Destination.TABLE
-        && !site.isStored()
-        ;
+        && !site.isStored();
   }
 
   /** Returns SQL for an array whose items are those that a client sees. */

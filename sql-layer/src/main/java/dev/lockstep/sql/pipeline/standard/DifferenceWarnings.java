@@ -38,7 +38,7 @@ final class DifferenceWarnings extends TreeWalker<RuntimeException> {
   }
 
   static List<String> of(BoundStatement statement) {
-    if (statement.site().isStored() ) {
+    if (statement.site().isStored()) {
       return List.of();
     }
     DifferenceWarnings found = new DifferenceWarnings(statement);

@@ -7,11 +7,9 @@ import java.util.List;
  *
  * @param runs whether the statement runs, as with ANALYZE
  * @param verbose whether the plan shows the SQL that SQLite gets
- 
  * @param tables the tables that the statement itself names
  */
-public record PlanRequest(
-    boolean runs, boolean verbose, Format format,  List<TableRead> tables) {
+public record PlanRequest(boolean runs, boolean verbose, Format format, List<TableRead> tables) {
   /** What the analysed text has in front of the statement. */
   public static final String PREFIX = "EXPLAIN QUERY PLAN ";
 

@@ -93,7 +93,7 @@ public final class DefinitionFolding {
     new SiteFinder().statement(statement.tree());
     if (sites.isEmpty()) {
       return statement.sql();
-    } 
+    }
     EditedText text = new EditedText(statement.sql());
     Map<String, SqlType> columns = columnTypes();
     for (Site site : sites) {

@@ -114,8 +114,8 @@ final class BodyCompiler {
   private boolean leavesToSteps(PlStatement statement) {
     if (routine.isTriggerFunction() || !Stepwise.isNeededBy(statement)) {
       return false;
-    } 
-    code.raise(Refusal.UNSUPPORTED,  Stepwise.OUT_OF_PLACE);
+    }
+    code.raise(Refusal.UNSUPPORTED, Stepwise.OUT_OF_PLACE);
     unit.program.needsSteps = true;
     code.isOnlyFallback = true;
     return true;

@@ -220,8 +220,7 @@ public final class ProgramCompiler {
         code,
         parts.stream().map(this::withCostOfRepetition).toList(),
         new RequiredRights(rights, 0),
-        
-        needsSteps && !code.hasAnswer() );
+        needsSteps && !code.hasAnswer());
   }
 
   /**

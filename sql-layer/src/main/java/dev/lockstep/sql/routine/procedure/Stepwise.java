@@ -88,7 +88,7 @@ public final class Stepwise {
       return false;
     }
     Set<String> called = calledIn(routine.source(), caller.inside(routine), visited);
-    return  !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
+    return !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
   }
 
   /** Whether a text calls a routine that needs steps. */

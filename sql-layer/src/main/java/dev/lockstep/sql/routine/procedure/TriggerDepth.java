@@ -17,7 +17,7 @@ final class TriggerDepth {
 
   /** Computes the depth if a text asks for it, and returns the text with a variable for that. */
   static String resolve(String sql, Scope scope, Unit unit) {
-    String resolved =  replace(sql, "lockstep_depth");
+    String resolved = replace(sql, "lockstep_depth");
     if (!resolved.equals(sql)) {
       Slot depth = unit.code.slot(VariableType.INTEGER);
       unit.code.add(line ->

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.routine.step;
 
-import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -65,7 +64,8 @@ record Settings(Map<String, String> values, Set<String> lasting) {
     }
 
     /** Whether the setting changes results. A node judges all others as it does for a client. */
-    boolean hasEffect() { return name.contains(".") || name.equals(SearchPath.SETTING) || name.equals(TIME_ZONE);
+    boolean hasEffect() {
+      return name.contains(".") || name.equals(SearchPath.SETTING) || name.equals(TIME_ZONE);
     }
   }
 

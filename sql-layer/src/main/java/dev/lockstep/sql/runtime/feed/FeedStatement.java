@@ -1,6 +1,5 @@
 package dev.lockstep.sql.runtime.feed;
 
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -80,17 +79,6 @@ public final class FeedStatement {
     FeedStatement statement = new FeedStatement(sql);
     statement.parseClauses();
     return statement;
-  }
-
-  /** Returns the first log format that has this statement, which must be valid. */
-  public static int formatOf(String sql) {
-    StatementShape shape = StatementShape.of(sql);
-    for (int i = 0; i < shape.tokens().size(); i++) {
-      if (shape.word(i).equals("ALL") && shape.word(i + 2).equals("EXCEPT")) {
-        return FirstFormat.FEED_MIGRATIONS;
-      }
-    }
-    return FirstFormat.FEEDS;
   }
 
   Feed createdFeed() {

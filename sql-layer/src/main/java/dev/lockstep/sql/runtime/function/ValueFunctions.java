@@ -1,9 +1,5 @@
 package dev.lockstep.sql.runtime.function;
 
-import dev.lockstep.sql.runtime.FirstFormat;
-import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.SqlToken;
-import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,32 +29,5 @@ public final class ValueFunctions {
     ScalarFunction.register(connection);
     RegexpFunction.register(connection, context);
     UuidFunction.register(connection, context);
-  }
-
-  /**
-   * Whether the SQL appears to call one of this class's functions, such as {@code
-   * gen_random_uuid()}. The SQL is only tokenized, so a call can go undetected. If the cluster's
-   * log format is older than {@link FirstFormat#VALUE_FUNCTIONS}, such a call fails when the
-   * statement runs.
-   */
-  public static boolean areCalledBy(String sql) {
-    List<SqlToken> tokens = SqlTokens.of(sql);
-    for (int i = 1; i < tokens.size(); i++) {
-      SqlToken name = tokens.get(i - 1);
-      SqlToken next = tokens.get(i);
-      boolean hasOperand =
-          next.isSymbol(sql, '(')
-              || next.type() == SqlToken.Type.STRING
-              || next.type() == SqlToken.Type.VARIABLE;
-      boolean isTable =
-          i > 1 && BEFORE_TABLE.contains(SqlNames.lower(tokens.get(i - 2).unquoted(sql)));
-      if (hasOperand
-          && !isTable
-          && name.isName()
-          && NAMES.contains(SqlNames.lower(name.unquoted(sql)))) {
-        return true;
-      }
-    }
-    return false;
   }
 }

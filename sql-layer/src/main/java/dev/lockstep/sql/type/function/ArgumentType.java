@@ -56,7 +56,6 @@ public record ArgumentType(String name) {
       return resolve(domain.baseType(), catalog);
     }
     return written.matches("(?i)name|macaddr|xml")
-            
         ? SqlType.TEXT
         : SqlType.of(TypeNames.resolve(written, catalog)).declaredAs(written);
   }

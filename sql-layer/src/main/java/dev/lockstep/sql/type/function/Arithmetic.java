@@ -57,7 +57,7 @@ final class Arithmetic {
   /** Refuses a bound text that is no number, of which SQLite would read the first digits. */
   private static void convertParameters(Call call, List<Operand> sides) {
     for (Operand side : sides) {
-      if (side.is(Form.PARAMETER) ) {
+      if (side.is(Form.PARAMETER)) {
         call.context().parameters().convert(side, ColumnType.REAL, Use.CAST, null);
       }
     }

@@ -128,7 +128,6 @@ record ArrayQuantifier(Call call, ArrayCall common, String operator, boolean all
   private ArrayType memberType() throws StatementException {
     return call.argument(VALUE).isLong()
             && common.type().element().kind() == ColumnType.Kind.DECIMAL
-            
         ? new ArrayType(ColumnType.NUMERIC.widened())
         : common.type();
   }

@@ -96,7 +96,7 @@ final class FormatFunctions {
   private static Operand toChar(String function, Call call) throws StatementException {
     call.context().parameters().restrict(call.argument(0), Rule.NO_FLOATING_POINT);
     Operand value = call.zones().toWallClock(call.argument(0));
-    if (value.isLong() ) {
+    if (value.isLong()) {
       return call.callOf(
           "lockstep_decimal_to_char",
           value.exact().sql(),

@@ -89,7 +89,7 @@ public final class HeldOperands {
   /** Returns the indexes of the volatile operands that the template repeats, and may hold. */
   private static List<Integer> repeatedIn(String template, Application call) {
     List<Integer> repeated = new ArrayList<>();
-    for (int i = 0; i < call.size() ; i++) {
+    for (int i = 0; i < call.size(); i++) {
       String parameter = "?" + (i + 1);
       if (template.indexOf(parameter) < template.lastIndexOf(parameter)
           && call.facts(i).isVolatile()

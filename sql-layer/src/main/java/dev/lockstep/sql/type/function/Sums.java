@@ -51,8 +51,7 @@ final class Sums {
     }
     Calculation inUnits = plain.calculation();
     if (term.type().scale() < 0 || term.is(Kind.INTEGER)) {
-      return (term.isLong() ? Arithmetic.write(call, total) : plain)
-          .with(total);
+      return (term.isLong() ? Arithmetic.write(call, total) : plain).with(total);
     } else if (inUnits == null || term.type().scale() > SMALL_SCALE_MAX || hasWideTerms(call)) {
       return Arithmetic.write(call, total);
     }
@@ -62,7 +61,7 @@ final class Sums {
   /** Returns null if the plain sum will do. */
   private static @Nullable Calculation exactTotal(Call call) throws StatementException {
     Operand term = call.argument(0);
-    
+
     boolean isExact =
         call.type().is(Kind.DECIMAL)
             && LongDecimals.areKeptAt(call.site(), call.node())
@@ -131,8 +130,7 @@ final class Sums {
   /** Whether an average is the quotient of the exact sum and the count. */
   private static boolean isAverageExact(Call call) throws StatementException {
     Operand term = call.argument(0);
-    return  (term.is(Kind.INTEGER) || term.is(Kind.DECIMAL))
-        
+    return (term.is(Kind.INTEGER) || term.is(Kind.DECIMAL))
         && LongDecimals.areKeptAt(call.site(), call.node())
         && !call.keep().isVolatile();
   }

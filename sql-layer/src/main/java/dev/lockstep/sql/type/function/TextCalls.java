@@ -48,10 +48,7 @@ final class TextCalls {
     boolean isRight =
         replacement.literal() != null
             || (call.argument(1).literal() instanceof String old && !old.isEmpty());
-    return isRight
-            || call.site().isStored()
-            
-            || !replacement.isRepeatable()
+    return isRight || call.site().isStored() || !replacement.isRepeatable()
         ? replaced
         : call.marked(
             "CASE WHEN (%s) IS NOT NULL THEN %s END".formatted(replacement.sql(), replaced.sql()));

@@ -21,7 +21,6 @@ final class WideCasts {
     Bound value = cast.operand(0);
     boolean isWide =
         narrow.widened().isWide()
-            
             && LongDecimals.areKeptAt(cast.site(), value)
             && !isAlwaysShort(value, narrow);
     return isWide ? narrow.widened() : narrow;

@@ -7,7 +7,6 @@ import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.lower.value.ShortQuotient;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Lowers {@code min}, {@code max}, {@code least} and {@code greatest} of long decimals. */
@@ -15,9 +14,7 @@ final class WideExtremes {
   private WideExtremes() {}
 
   static boolean areNeeded(Call call, List<Operand> values) {
-    return call.node().type().isWide()
-        && values.stream().anyMatch(Operand::isLong)
-        ;
+    return call.node().type().isWide() && values.stream().anyMatch(Operand::isLong);
   }
 
   /** SQLite compares the short values as they are, and the long ones by their keys. */

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * units of the small terms. Java adds the others.
  */
 final class WideSums {
- private static final int SMALL_DIGITS_MAX = 10;
-
+  private static final int SMALL_DIGITS_MAX = 10;
 
   /** SQLite can add 90 million terms whose units have this many digits. */
   private static final int SMALL_DIGITS = 11;
@@ -116,15 +115,17 @@ final class WideSums {
 
   /** Whether a term's units are so few that SQLite's {@code sum} has room for their total. */
   static boolean isSmall(Calculation term) {
-    return term.units() != null && !term.mayOverflow() && term.type().precision() <= SMALL_DIGITS_MAX;
+    return term.units() != null
+        && !term.mayOverflow()
+        && term.type().precision() <= SMALL_DIGITS_MAX;
   }
 
   private String inJava(@Nullable String condition) throws StatementException {
-    
+
     String sql = call.conversions().withoutOverflow(term).exact().sql();
-    ShortQuotient quotient =  ShortQuotient.of(term, call.context());
+    ShortQuotient quotient = ShortQuotient.of(term, call.context());
     return call.aggregate(
-         "lockstep_decimal_sum_agg",
+        "lockstep_decimal_sum_agg",
         quotient == null ? sql : quotient.either(quotient.value(), sql),
         condition);
   }

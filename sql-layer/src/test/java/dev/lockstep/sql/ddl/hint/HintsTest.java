@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,14 +70,12 @@ final class HintsTest {
             StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo(state));
   }
 
-  @ParameterizedTest
-  @CsvSource({"true, (`a`) WHERE 0 = 1", "false, lockstep_gin"})
-  void ginIndexStaysEmptyUntilAllMembersCanKeepIt(boolean isInUpgrade, String keys)
-      throws Exception {
+  @Test
+  void ginIndexBecomesAnInvertedIndex() throws Exception {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (a, b)");
-      ClientOptions options = ClientOptions.of(ClientDialect.POSTGRESQL.inUpgrade(isInUpgrade));
+
       String key = new InvertedIndex.Key(TermKind.JSONB, "a").declared();
       AnalyzedStatement declaration =
           AnalyzedStatement.ofDefinition("CREATE INDEX i ON t (" + key + ") WHERE 0 = 1");
@@ -84,10 +83,10 @@ final class HintsTest {
       Hints hints =
           Hints.of(
               "CREATE INDEX i ON t USING gin (a)",
-              new SchemaReader().catalog(connection, options),
+              new SchemaReader().catalog(connection, ClientOptions.DEFAULT),
               definition -> List.of(declaration));
 
-      assertThat(hints.remainder()).contains(keys);
+      assertThat(hints.remainder()).contains("lockstep_gin");
     }
   }
 

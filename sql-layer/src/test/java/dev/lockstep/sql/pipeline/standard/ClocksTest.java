@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.value.ClockValue;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.ParsedStatement;
@@ -27,6 +28,7 @@ final class ClocksTest {
   void open(@TempDir Path directory) throws SQLException {
     writer = SqliteWriter.open(directory.resolve("data.db"));
     writer.offerAllFunctions();
+    SqlMode.markStandard(writer.connection());
   }
 
   @AfterEach
@@ -97,9 +99,9 @@ final class ClocksTest {
           10.120045; now() + INTERVAL '1 day';  1970-01-02 00:00:10.120045
           10.120045; datetime('now', 'subsec'); 1970-01-01 00:00:10.120
           """)
-  void clockOfTheDialectHasMicroseconds(BigDecimal seconds, String expression, String expected)
+  void clockHasMicroseconds(BigDecimal seconds, String expression, String expected)
       throws Exception {
-    assertThat(inDialect(seconds, "SELECT " + expression)).isEqualTo(expected);
+    assertThat(atSeconds(seconds, "SELECT " + expression)).isEqualTo(expected);
   }
 
   @Test
@@ -108,24 +110,20 @@ final class ClocksTest {
         "CREATE TABLE t (a TIMESTAMPTZ DEFAULT (replace(datetime('now', 'subsec'), '.000', '')))");
 
     assertThat(
-            inDialect(
+            atSeconds(
                 new BigDecimal("10.120045"), "INSERT INTO t DEFAULT VALUES RETURNING a = now()"))
         .isEqualTo("1");
   }
 
-  private String inDialect(BigDecimal seconds, String sql) throws Exception {
+  private String atSeconds(BigDecimal seconds, String sql) throws Exception {
     Instant time = Instant.ofEpochSecond(0, seconds.movePointRight(9).longValueExact());
-    return at(ClockValue.of(time.toEpochMilli(), time), sql, ClientDialect.POSTGRESQL);
+    return at(ClockValue.of(time.toEpochMilli(), time), sql);
   }
 
-  private String at(long millis, String sql) throws Exception {
-    return at(millis, sql, ClientDialect.LOCKSTEP);
-  }
-
-  private String at(long clock, String sql, ClientDialect dialect) throws Exception {
+  private String at(long clock, String sql) throws Exception {
     StandardTranslator translator =
         new StandardTranslator(
-            new SchemaReader().catalog(writer.connection(), ClientOptions.of(dialect)));
+            new SchemaReader().catalog(writer.connection(), ClientOptions.DEFAULT));
     writer.beginStatement(clock, 0, 0);
     try (ResultSet row =
         writer

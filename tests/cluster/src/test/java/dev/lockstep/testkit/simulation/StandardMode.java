@@ -22,18 +22,17 @@ import java.util.List;
 
 /**
  * Translates statements for the standard mode, as a node does before it proposes them. It has its
- * own copy of the schema, because a simulated member may be down or behind. Clients with the
- * dialect are outside UTC.
+ * own copy of the schema, because a simulated member may be down or behind. Its clients are outside
+ * UTC.
  */
 final class StandardMode implements AutoCloseable {
   private static final ZoneOffsets ZONE = ZoneOffsets.ofAllYears(ZoneId.of("America/Los_Angeles"));
 
-  private final ClientDialect dialect;
   private final SqliteWriter schema;
   private final StatementAnalyzer analyzer;
 
-  StandardMode(Path file, ClientDialect dialect) throws SQLException {
-    this.dialect = dialect;
+  StandardMode(Path file) throws SQLException {
+
     schema = SqliteWriter.open(file);
     schema.offerAllFunctions();
     SqlMode.markStandard(schema.connection());
@@ -93,9 +92,7 @@ final class StandardMode implements AutoCloseable {
   }
 
   private SessionContext sessionOf(AnalyzedStatement statement) {
-    if (!dialect.isPostgresql()) {
-      return SessionContext.NONE;
-    }
+
     return new SessionContext(
         statement.dates().needs(ZONE.isComplete()) ? ZONE : ZoneOffsets.LEFT_OUT,
         SessionSettings.NONE);
@@ -103,7 +100,7 @@ final class StandardMode implements AutoCloseable {
 
   private Analysis analyze(String sql) {
     try {
-      return analyzer.in(dialect).analyze(sql);
+      return analyzer.analyze(sql);
     } catch (SQLException | StatementException e) {
       throw new AssertionError(sql, e);
     }

@@ -30,9 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real replicas run, propose and certify transactions on a simulated log, while leaders are lost,
  * members crash and snapshots are installed; clients carry their scripts over to the next leader.
- * What they were told must fit their isolation levels. Of eight seeds, four run in SQLite's mode
- * and one in the standard mode without the dialect. Three have the dialect, a time zone, and every
- * second client at READ COMMITTED.
+ * What they were told must fit their isolation levels. Half of the seeds run in SQLite's mode. The
+ * others have a time zone, and every second client at READ COMMITTED.
  *
  * <p>{@code -Dlockstep.transactions.seed=N} runs one seed, {@code
  * -Dlockstep.transactions.seeds=COUNT} that many, beginning with {@code
@@ -135,8 +134,7 @@ final class TransactionSimulationPropertyTest {
     Path place = Files.createTempDirectory(directory, "s" + seed + "-");
     Simulation simulation = new Simulation(seed);
     Conditions conditions = Conditions.drawn(simulation.chance());
-    boolean hasDialect = seed % 4 == 2 || seed % 8 == 3;
-    boolean standard = hasDialect || seed % 8 == 7;
+    boolean standard = seed % 4 >= 2;
     List<String> members = List.of("a", "b", "c");
     ReplicaGroup group =
         standard
@@ -145,8 +143,7 @@ final class TransactionSimulationPropertyTest {
     try {
       setUp.accept(group);
       if (standard) {
-        runInStandardMode(
-            group, place, hasDialect ? ClientDialect.POSTGRESQL : ClientDialect.LOCKSTEP);
+        runInStandardMode(group, place);
       } else {
         define(group, UnaryOperator.identity());
         run(group, UnaryOperator.identity(), false);
@@ -166,14 +163,13 @@ final class TransactionSimulationPropertyTest {
     delete(place);
   }
 
-  private void runInStandardMode(ReplicaGroup group, Path place, ClientDialect dialect)
-      throws SQLException {
+  private void runInStandardMode(ReplicaGroup group, Path place) throws SQLException {
     BooleanSupplier upgraded =
         () -> group.replicas.values().stream().allMatch(r -> r.format() == Command.FORMAT_VERSION);
     assertThat(group.simulation.runUntil(upgraded, EVENTS_MAX)).as("the format is raised").isTrue();
-    try (StandardMode mode = new StandardMode(place.resolve("schema.db"), dialect)) {
+    try (StandardMode mode = new StandardMode(place.resolve("schema.db"))) {
       define(group, mode::define);
-      run(group, mode::translate, dialect.isPostgresql());
+      run(group, mode::translate, true);
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Namespace;
-import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.legacy.schema.SchemaView;
@@ -32,9 +31,7 @@ final class NameResolutionTest {
       try (Statement statement = writer.connection().createStatement()) {
         statement.execute(SchemaView.sql("billing"));
       }
-      ClientOptions options =
-          new ClientOptions(
-              ClientDialect.POSTGRESQL, SearchPath.parse("billing", null), true, true);
+      ClientOptions options = ClientOptions.of("billing", null);
       Namespace namespace = new SchemaReader().catalog(writer.connection(), options).namespace();
 
       for (Script script : Script.all()) {

@@ -135,9 +135,7 @@ final class ParseCountTest {
           define(each.sql(), analyzer, writer);
         } else if (QUERY_OR_CHANGE.matcher(each.sql()).lookingAt()) {
           String first = StatementSplitter.split(each.sql()).get(0);
-          for (ClientDialect dialect : ClientDialect.values()) {
-            judge(dialect + ", " + each.title(), parsesOf(first, analyzer.in(dialect)));
-          }
+          judge(each.title(), parsesOf(first, analyzer));
         }
       } catch (StatementException | SQLException needsANode) {
         // Some statements need a session or a program's effects. The test counts how many remain.
@@ -180,7 +178,7 @@ final class ParseCountTest {
 
   private static void define(String sql, StatementAnalyzer analyzer, SqliteWriter writer)
       throws StatementException, SQLException {
-    List<AnalyzedStatement> steps = analyzer.in(ClientDialect.POSTGRESQL).analyze(sql).statements();
+    List<AnalyzedStatement> steps = analyzer.analyze(sql).statements();
     writer.control("BEGIN");
     try {
       for (AnalyzedStatement step : steps) {

@@ -136,9 +136,7 @@ final class Database implements AutoCloseable {
   private Analysis analyze(String sql, Set<RewriteRule> disabled)
       throws StatementException, SQLException {
     if (!compilers.containsKey(disabled)) {
-      compilers.put(
-          disabled,
-          new StatementCompiler(writer.connection(), ClientDialect.POSTGRESQL).without(disabled));
+      compilers.put(disabled, new StatementCompiler(writer.connection()).without(disabled));
     }
     return TextAnalysis.of(sql, writer.connection(), compilers.get(disabled));
   }
