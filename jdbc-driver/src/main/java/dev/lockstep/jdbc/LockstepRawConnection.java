@@ -3,6 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.error.DriverSqlState;
+import dev.lockstep.jdbc.result.DependentColumns;
 import dev.lockstep.jdbc.result.RowStream;
 import dev.lockstep.jdbc.text.ForeignKeysText;
 import dev.lockstep.jdbc.text.SqlText;
@@ -10,6 +11,7 @@ import dev.lockstep.jdbc.text.TransactionControl;
 import dev.lockstep.jdbc.value.BoundTypes;
 import dev.lockstep.jdbc.value.Parameters;
 import dev.lockstep.protocol.BoundType;
+import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
@@ -30,7 +32,13 @@ final class LockstepRawConnection implements RawConnection {
 
   LockstepRawConnection(LockstepConnection connection) throws SQLException {
     this.connection = connection;
-    this.statement = new LockstepStatement(connection);
+    this.statement =
+        new LockstepStatement(connection) {
+          @Override
+          boolean returnsRowsAsKeys() {
+            return false;
+          }
+        };
     statement.setEscapeProcessing(false);
   }
 
@@ -59,10 +67,24 @@ final class LockstepRawConnection implements RawConnection {
           new RawResult(
               connection,
               result,
-              rows == null ? null : new RowStream(rows, execution.cursorOf(rows), statement),
+              rows == null
+                  ? null
+                  : new RowStream(
+                      withBoundTypes(rows, values), execution.cursorOf(rows), statement),
               execution.warning());
     }
     return last;
+  }
+
+  private static StatementResult.RowSet withBoundTypes(
+      StatementResult.RowSet rows, Object[] values) {
+    Class<?>[] classes = new Class<?>[values.length];
+    Arrays.setAll(classes, i -> values[i] == null ? null : values[i].getClass());
+    return new StatementResult.RowSet(
+        rows.generatedKeys(),
+        DependentColumns.resolved(rows.columns(), classes),
+        rows.batch(),
+        rows.cursor());
   }
 
   /** Returns the types that a prepared statement would send with the same values. */
@@ -111,8 +133,10 @@ final class LockstepRawConnection implements RawConnection {
     }
     ServerMessage.Described described =
         connection.client().describe(text, 0, connection.isReadOnlyMode());
+    List<Column> columns =
+        statement.withBoundTypes(described.columns().stream().map(each -> each.column()).toList());
     return new Description(
-        described.columns().stream().map(column -> RawResult.Column.of(column.column())).toList(),
+        columns.stream().map(each -> RawResult.Column.of(each, isStandardMode())).toList(),
         described.writes());
   }
 

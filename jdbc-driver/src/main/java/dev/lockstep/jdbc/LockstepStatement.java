@@ -195,9 +195,14 @@ class LockstepStatement implements OwningStatement, SelfWrapper {
     return false;
   }
 
+  /** Whether generated keys are whole rows, as with pgjdbc, and not the table's key. */
+  boolean returnsRowsAsKeys() {
+    return connection.isStandardMode();
+  }
+
   private Execution send(List<StatementCall> calls, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
-    if (keys.wanted() && connection.isStandardMode() && ReturnedKeys.isChange(calls.get(0).sql())) {
+    if (keys.wanted() && returnsRowsAsKeys() && ReturnedKeys.isChange(calls.get(0).sql())) {
       // Only where a count is expected do the rows of RETURNING become the keys.
       calls = calls.stream().map(call -> ReturnedKeys.addedTo(call, keys)).toList();
       expectation = Expectation.COUNT;

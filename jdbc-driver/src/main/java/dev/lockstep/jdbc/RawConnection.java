@@ -57,7 +57,7 @@ public interface RawConnection {
   boolean enforcesForeignKeys();
 
   /**
-   * Returns whether the last statement ran in the standard SQL mode. Asks no node.
+   * Returns whether the database is in the standard SQL mode. Asks no node.
    *
    * @throws UnsupportedOperationException if an application's own implementation, such as a
    *     wrapper, does not override this method

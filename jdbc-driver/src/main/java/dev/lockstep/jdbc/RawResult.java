@@ -24,8 +24,10 @@ public final class RawResult implements AutoCloseable {
    * @param declaredType as in the table's definition; empty if there is none
    */
   public record Column(String name, String declaredType) {
-    static Column of(dev.lockstep.protocol.Column column) {
-      return new Column(column.label(), column.declaredType());
+    static Column of(dev.lockstep.protocol.Column column, boolean isStandardMode) {
+      // In SQLite's mode, ANY is a type of STRICT tables.
+      boolean isUnknown = isStandardMode && column.declaredType().equals("ANY");
+      return new Column(column.label(), isUnknown ? "" : column.declaredType());
     }
   }
 
@@ -52,7 +54,11 @@ public final class RawResult implements AutoCloseable {
 
   /** Returns the result's columns, or an empty list if the statement returns no rows. */
   public List<Column> columns() {
-    return rows == null ? List.of() : rows.columns().stream().map(Column::of).toList();
+    return rows == null
+        ? List.of()
+        : rows.columns().stream()
+            .map(each -> Column.of(each, connection.isStandardMode()))
+            .toList();
   }
 
   /**

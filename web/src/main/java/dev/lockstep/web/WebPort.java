@@ -55,7 +55,7 @@ public final class WebPort implements WebProvider.OpenPort {
       throws IOException {
     WaitingConnections waiting = new WaitingConnections(limits);
     TimestampFormat timestamps =
-        options.zonedTimestamps() ? TimestampFormat.ZONED : TimestampFormat.STORED;
+        options.zonedTimestamps() ? TimestampFormat.ZONED : TimestampFormat.PLAIN;
     List<WebService> services =
         List.of(
             new Hrana(limits, waiting, timestamps), new EventRoutes(waiting, timestamps), console);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The client's side of a Hrana stream, which passes the baton on. */
@@ -60,6 +61,17 @@ final class ClientStream implements AutoCloseable {
     JsonNode response = accepted(post(requests)).json();
     baton = response.get("baton").textValue();
     return response.at("/results/0");
+  }
+
+  /** Sends a statement with positional arguments, and returns its result or error. */
+  JsonNode execute(String sql, Object arguments) {
+    return send(Map.of("type", "execute", "stmt", Map.of("sql", sql, "args", arguments)));
+  }
+
+  static List<?> integers(int... values) {
+    return IntStream.of(values)
+        .mapToObj(value -> Map.of("type", "integer", "value", Integer.toString(value)))
+        .toList();
   }
 
   JsonNode sendJson(String request) {

@@ -12,7 +12,7 @@ final class DrizzleKitIT {
   @Test
   void pushMigrateAndPullKeepAllRows(@TempDir Path data, @TempDir Path project) throws Exception {
     ClientScripts scripts = ClientScripts.find();
-    try (LocalCluster cluster = TestPorts.startCluster(data, 1);
+    try (LocalCluster cluster = TestPorts.startInSqliteMode(data);
         WebPort port = TestPorts.open(cluster)) {
       scripts.assertPasses("drizzle-kit", port, "any:body", project);
     }

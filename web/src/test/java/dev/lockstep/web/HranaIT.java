@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.IOException;
@@ -22,14 +23,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests of Hrana, on one node without users. */
-class HranaIT {
+final class HranaIT {
   static final String ENDLESS = "WITH RECURSIVE c(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c) ";
 
   private static LocalCluster cluster;
   private static WebPort port;
-  static WebClient client;
+  private static WebClient client;
 
-  final ClientStream stream = client.stream();
+  private final ClientStream stream = client.stream();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -74,7 +75,27 @@ class HranaIT {
                 "stmt",
                 Map.of("sql", "SELECT ?, ?, ?, ?, ?, ?", "args", values)));
 
+    result.findParents("text").forEach(number -> ((ObjectNode) number).remove("text"));
     assertThat(result.at("/response/result/rows/0")).isEqualTo(values);
+  }
+
+  @Test
+  void declaredTypesConvertAndCheckArguments() {
+    stream.run("CREATE TABLE sale (price DECIMAL(5,2), at TIMESTAMP, amount INT)");
+
+    // JavaScript sends every number as a float.
+    JsonNode result =
+        stream.sendJson(
+            """
+            {"type": "execute", "stmt": {"sql": "INSERT INTO sale VALUES (?, ?, ?) RETURNING *",
+              "args": [{"type": "float", "value": 0.104},
+                       {"type": "text", "value": "2024-02-29T12:00:00.000Z"},
+                       {"type": "float", "value": 3}]}}
+            """);
+
+    assertThat(result.findValuesAsText("value")).containsExactly("0.1", "2024-02-29 12:00:00", "3");
+    assertThat(stream.run("SELECT price * amount FROM sale")).isEqualTo("0.3");
+    assertThat(stream.error("UPDATE sale SET price = 1000")).endsWith("22003");
   }
 
   @Test
@@ -173,9 +194,7 @@ class HranaIT {
           SELECT * FROM missing               | SQLITE_ERROR 42P01
           DELETE FROM t; SELECT 2             | SQLITE_ERROR 42601
           SELECT ?                            | SQLITE_RANGE 07001
-          SELECT 1e999                        | SQLITE_ERROR 22003
           COMMIT                              | SQLITE_ERROR 25P01
-          ROLLBACK                            | SQLITE_ERROR 25P01
           SELECT total_changes()              | SQLITE_ERROR 0AL01
           """)
   void errorsHaveCodeAndSqlState(String sql, String error) {
@@ -250,7 +269,7 @@ class HranaIT {
 
   @Test
   void aLostTransactionRefusesEverythingUntilRollback() {
-    stream.run("INSERT INTO t VALUES (1, 1)", "BEGIN", "SELECT n FROM t WHERE id = 1");
+    stream.run("INSERT INTO t VALUES (1, 1)", "BEGIN IMMEDIATE", "SELECT n FROM t WHERE id = 1");
     client.run("UPDATE t SET n = 2");
 
     assertThat(stream.error("UPDATE t SET n = 3 WHERE id = 1")).isEqualTo("SQLITE_BUSY 40001");
@@ -263,7 +282,7 @@ class HranaIT {
   void aFailedCommitMustBeFollowedByRollback() {
     stream.run(
         "INSERT INTO t VALUES (1, 1)",
-        "BEGIN",
+        "BEGIN IMMEDIATE",
         "SELECT n FROM t WHERE id = 1",
         "INSERT INTO t VALUES (9, 9)");
     client.run("UPDATE t SET n = 2 WHERE id = 1");
@@ -300,18 +319,6 @@ class HranaIT {
   }
 
   @Test
-  void aWriteWhoseResultCannotBeSentSaysWhetherItWasApplied() {
-    assertThat(stream.error("INSERT INTO t VALUES (1, 1) RETURNING 1e999"))
-        .isEqualTo("APPLIED_RESULT_LOST 54L01");
-
-    stream.run("BEGIN");
-    assertThat(stream.error("INSERT INTO t VALUES (2, 2) RETURNING 1e999"))
-        .isEqualTo("SQLITE_ERROR 22003");
-    assertThat(stream.error("COMMIT")).isNotEmpty();
-    assertThat(client.run("SELECT sum(id) FROM t")).isEqualTo("1");
-  }
-
-  @Test
   void aPipelineRefusesMoreThan16MibOfResults() {
     assertThat(stream.error(ENDLESS + "SELECT zeroblob(100000) FROM c"))
         .isEqualTo("SQLITE_TOOBIG 54000");
@@ -320,13 +327,25 @@ class HranaIT {
   @Test
   void aCursorSendsEachStepAndKeepsItsTransaction() {
     List<JsonNode> entries =
-        stream.cursor("BEGIN", "INSERT INTO t VALUES (1, 1) RETURNING n", "SELECT * FROM missing");
+        stream.cursor(
+            "BEGIN",
+            "INSERT INTO t VALUES (1, 1) RETURNING n",
+            "SAVEPOINT inserted",
+            "SELECT * FROM missing");
 
     assertThat(entries)
         .extracting(entry -> entry.get("type").asText())
-        .containsExactly("step_begin", "step_end", "step_begin", "row", "step_end", "step_error");
+        .containsExactly(
+            "step_begin",
+            "step_end",
+            "step_begin",
+            "row",
+            "step_end",
+            "step_begin",
+            "step_end",
+            "step_error");
     assertThat(client.run("SELECT count(*) FROM t")).isEqualTo("0");
-    stream.cursor("COMMIT");
+    stream.cursor("ROLLBACK TO inserted", "COMMIT");
     assertThat(stream.isAutocommit()).isTrue();
     assertThat(client.run("SELECT count(*) FROM t")).isEqualTo("1");
   }

@@ -52,7 +52,6 @@ final class NodeWebPortIT {
             "--cluster=test",
             "--node=n1",
             "--database=shop",
-            "--sql-mode=standard",
             "--web-zoned-timestamps",
             "--members=n1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1),
             "--data=" + directory.resolve("data"),

@@ -21,12 +21,11 @@ final class PostgresTypesHranaIT {
 
   @Test
   void valuesAndTypeNamesAreThoseOfTheUser(@TempDir Path directory) throws Exception {
-    try (LocalCluster cluster = TestPorts.startCluster(directory, 1);
+    try (LocalCluster cluster = TestPorts.startInSqliteMode(directory);
         WebPort port = TestPorts.open(cluster, WebOptions.loopback(0), TestPorts.limits(10))) {
       WebClient client = new WebClient(port.uri());
+      client.run("CREATE TABLE old (tags TEXT[])", "ALTER DATABASE SET sql_mode = standard");
       client.run(
-          "CREATE TABLE old (tags TEXT[])",
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TYPE mood AS ENUM ('sad', 'ok')",
           "CREATE TABLE t (d JSONB, tags TEXT[], n INTEGER[], m mood, c CITEXT, b BYTEA)");
 
@@ -79,7 +78,6 @@ final class PostgresTypesHranaIT {
         WebPort port = TestPorts.open(cluster, WebOptions.loopback(0), TestPorts.limits(10))) {
       WebClient client = new WebClient(port.uri());
       client.run(
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TABLE t (n INT)",
           """
           CREATE PROCEDURE put(a int, OUT total bigint) LANGUAGE plpgsql AS $$ BEGIN
@@ -107,7 +105,7 @@ final class PostgresTypesHranaIT {
     List<?> arguments =
         Stream.of(texts).map(text -> Map.of("type", "text", "value", text)).toList();
     try (ClientStream stream = client.stream()) {
-      return stream.send(Map.of("type", "execute", "stmt", Map.of("sql", sql, "args", arguments)));
+      return stream.execute(sql, arguments);
     }
   }
 }

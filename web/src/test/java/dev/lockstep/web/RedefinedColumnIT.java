@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** libSQL's {@code ALTER COLUMN name TO name definition}. */
 @Tag("slow")
-class RedefinedColumnIT {
+final class RedefinedColumnIT {
   private static final String ALTER = "ALTER TABLE club ALTER COLUMN ";
   private static final String SCHEMA =
       "SELECT group_concat(sql) FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*'";
 
   private static LocalCluster cluster;
   private static WebPort port;
-  static WebClient client;
+  private static WebClient client;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -77,9 +77,12 @@ class RedefinedColumnIT {
 
   @Test
   void valuesKeepFittingTheirType() {
-    client.run(ALTER + "note TO note integer");
+    client.run(ALTER + "rival TO rival integer NOT NULL");
 
-    assertThat(client.run("SELECT typeof(note) FROM club WHERE id = 2")).isEqualTo("integer");
+    assertThat(client.run("SELECT sql FROM sqlite_schema AS stored_schema WHERE name = 'club'"))
+        .containsPattern("rival integer[^,]*CHECK");
+    assertThat(client.stream().error("UPDATE club SET rival = 'x'")).endsWith("22P02");
+    assertThat(client.attempt(ALTER + "note TO note integer").body()).contains("another type");
   }
 
   @ParameterizedTest

@@ -44,4 +44,11 @@ public final class TestPorts {
     cluster.awaitLeader(PATIENCE);
     return cluster;
   }
+
+  /** One node, which leads a database in SQLite's mode. */
+  static LocalCluster startInSqliteMode(Path directory) throws Exception {
+    LocalCluster cluster = LocalCluster.startInSqliteMode(directory, 1);
+    cluster.awaitLeader(PATIENCE);
+    return cluster;
+  }
 }

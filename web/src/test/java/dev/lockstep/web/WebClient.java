@@ -47,8 +47,7 @@ public record WebClient(URI base, Map<String, String> headers) {
 
   /** Posts a text as it is, and anything else as JSON. */
   public Response post(String path, Object body) {
-    return send(
-        "POST", path, body instanceof String text ? text : JSON.valueToTree(body).toString());
+    return send("POST", path, body instanceof String text ? text : toJson(body));
   }
 
   Response send(String method, String path, String body) {
@@ -87,6 +86,10 @@ public record WebClient(URI base, Map<String, String> headers) {
 
   ClientStream stream() {
     return new ClientStream(this, null);
+  }
+
+  static String toJson(Object value) {
+    return JSON.valueToTree(value).toString();
   }
 
   static JsonNode parse(String json) {

@@ -69,7 +69,7 @@ final class WebLoginIT {
             limits,
             new ClusterAddress(TestPorts.nodesOf(cluster.jdbcUrl()), null),
             List.of(
-                new Hrana(limits, new WaitingConnections(limits), TimestampFormat.STORED),
+                new Hrana(limits, new WaitingConnections(limits), TimestampFormat.PLAIN),
                 download));
     nobody = new WebClient(server.uri());
     admin = nobody.as("admin:a");

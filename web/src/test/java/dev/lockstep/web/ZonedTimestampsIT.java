@@ -19,7 +19,7 @@ final class ZonedTimestampsIT {
   @Test
   void onlyTimestampsOfTheStandardModeGetTheirZone(@TempDir Path directory) throws Exception {
     WebOptions options = WebOptions.loopback(0).withZonedTimestamps(true);
-    try (LocalCluster cluster = TestPorts.startCluster(directory, 1);
+    try (LocalCluster cluster = TestPorts.startInSqliteMode(directory);
         WebPort port = TestPorts.open(cluster, options, TestPorts.limits(10))) {
       WebClient client = new WebClient(port.uri());
       client.run(
@@ -38,6 +38,7 @@ final class ZonedTimestampsIT {
               client.run(
                   "UPDATE meeting SET ends = '2026-07-01T13:00:00.125+02:00' RETURNING ends"))
           .isEqualTo("2026-07-01T11:00:00.125+00:00");
+      assertThat(client.with("Lockstep-Time-Zone", "UTC").run(QUERY)).isEqualTo(STORED);
       assertThat(client.stream().cursor(QUERY).toString()).contains(ZONED);
       try (EventClient events =
           new EventClient(client, "events/query", "{\"sql\": \"" + QUERY + "\"}")) {

@@ -55,7 +55,7 @@ final class QuerySubscription implements Subscription {
     HranaArguments arguments = HranaArguments.parse(statement);
     return connection -> {
       RawConnection raw = connection.unwrap(RawConnection.class);
-      LiveQuery query = LiveQuery.open(connection, sql, arguments.bind(raw.parameterNames(sql)));
+      LiveQuery query = LiveQuery.open(connection, sql, arguments.bind(raw, sql));
       if (fingerprint != null) {
         query.resumeFrom(fingerprint);
       }

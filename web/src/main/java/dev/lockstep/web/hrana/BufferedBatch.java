@@ -65,7 +65,7 @@ final class BufferedBatch implements JsonContent {
               && HranaError.isConflict(e)
               && !followsRollback(e)
               && HranaBatch.isOneTransaction(
-                  batch.texts(executor.stream()), executor.stream().options());
+                  batch.texts(executor.stream()), executor.stream().isStandardMode());
       return StepCondition.Outcome.ERROR;
     }
   }

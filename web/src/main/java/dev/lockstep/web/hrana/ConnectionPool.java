@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A pool of connections to one database. Each connection belongs to one account and has fixed
@@ -25,9 +26,14 @@ import java.util.concurrent.TimeUnit;
  * <p>An idle connection can be reserved for a baton (the token with which a client continues its
  * stream, or session), so that {@code last_insert_rowid()} still works in the client's next
  * request. Other streams take a reserved connection only if the pool is full.
+ *
+ * <p>A connection learns the database's settings, such as the default isolation level, when it
+ * opens. So the pool replaces its connections after an ALTER DATABASE, and also when they are old,
+ * because it does not see the statements of other clients.
  */
 final class ConnectionPool implements AutoCloseable {
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
+  private static final Duration AGE_MAX = Duration.ofMinutes(1);
 
   /**
    * An idle connection, which may be reserved for a client session.
@@ -59,6 +65,10 @@ final class ConnectionPool implements AutoCloseable {
   private final Set<StreamConnection> waiting = new HashSet<>();
 
   private final LostPragmas lostPragmas = new LostPragmas();
+
+  /** Connections that were opened before this time get no new streams. */
+  private long outdatedNanoTime = System.nanoTime();
+
   private int opening;
   private boolean closed;
 
@@ -122,7 +132,7 @@ final class ConnectionPool implements AutoCloseable {
       }
       if (open.size() - waiting.size() + opening >= limits.connectionsMax() && !idle.isEmpty()) {
         evicted = idle.removeLast().connection();
-        if (evicted.serves(account, options)) {
+        if (evicted.serves(account, options) && !evicted.wasOpenedBefore(outdatedNanoTime)) {
           return evicted;
         }
         open.remove(evicted);
@@ -188,12 +198,10 @@ final class ConnectionPool implements AutoCloseable {
       wasWaiting = waiting.remove(connection);
     }
     try {
-      if (connection.reset()) {
-        synchronized (this) {
-          idle.addFirst(
-              new Idle(connection, connection.remembersStream() ? baton : null, System.nanoTime()));
-        }
-      } else {
+      if (connection.hasSeenChangeOfDatabase()) {
+        outdateAll(System.nanoTime());
+      }
+      if (!connection.reset() || !keep(connection, connection.remembersStream() ? baton : null)) {
         discard(connection);
       }
     } finally {
@@ -203,6 +211,34 @@ final class ConnectionPool implements AutoCloseable {
         permits.release();
       }
     }
+  }
+
+  /** Adds a connection to the idle ones, unless it is outdated and no stream needs it. */
+  private synchronized boolean keep(StreamConnection connection, String baton) {
+    if (baton == null && connection.wasOpenedBefore(outdatedNanoTime)) {
+      return false;
+    }
+    idle.addFirst(new Idle(connection, baton, System.nanoTime()));
+    return true;
+  }
+
+  /** Stops giving new streams the connections that were opened before a time. */
+  private void outdateAll(long nanoTime) {
+    synchronized (this) {
+      if (nanoTime - outdatedNanoTime > 0) {
+        outdatedNanoTime = nanoTime;
+      }
+    }
+    discardIdle(entry -> entry.baton() == null && entry.connection().wasOpenedBefore(nanoTime));
+  }
+
+  private void discardIdle(Predicate<Idle> condition) {
+    List<Idle> found;
+    synchronized (this) {
+      found = idle.stream().filter(condition).toList();
+      idle.removeAll(found);
+    }
+    found.forEach(entry -> discard(entry.connection()));
   }
 
   private void discard(StreamConnection connection) {
@@ -218,17 +254,10 @@ final class ConnectionPool implements AutoCloseable {
 
   void expire(long nanoTime) {
     lostPragmas.expire(nanoTime);
-    List<Idle> expired;
-    synchronized (this) {
-      expired =
-          idle.stream()
-              .filter(entry ->
-                  nanoTime - entry.sinceNanoTime() > IDLE_MAX.toNanos()
-                      || !entry.connection().account().isValid())
-              .toList();
-      idle.removeAll(expired);
-    }
-    expired.forEach(entry -> discard(entry.connection()));
+    outdateAll(nanoTime - AGE_MAX.toNanos());
+    discardIdle(entry ->
+        nanoTime - entry.sinceNanoTime() > IDLE_MAX.toNanos()
+            || !entry.connection().account().isValid());
   }
 
   /** Closes all connections, including borrowed connections. */

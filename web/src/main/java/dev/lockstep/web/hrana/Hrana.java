@@ -99,7 +99,7 @@ public final class Hrana implements WebService {
       List<StatementText> texts = batch.texts(stream);
       boolean stateless =
           stream.isStateless()
-              && texts.stream().noneMatch(text -> text.mayLeaveState(stream.options()));
+              && texts.stream().noneMatch(text -> text.mayLeaveState(stream.isStandardMode()));
       baton = Streams.newBaton(stateless);
       if (!stateless
           || !texts.stream().allMatch(text -> text.verb() == StatementText.Verb.SELECT)) {

@@ -1,5 +1,6 @@
 package dev.lockstep.web.hrana;
 
+import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
@@ -28,25 +29,27 @@ public record HranaArguments(List<Object> positional, Map<String, Object> named)
    * ":"), and takes precedence over a positional argument. Unused names are ignored, because
    * programs often pass whole objects.
    */
-  public Object[] bind(List<String> parameters) throws SQLException {
-    if (positional.size() > parameters.size()) {
+  public Object[] bind(RawConnection connection, String sql) throws SQLException {
+    StatementParameters parameters = StatementParameters.of(connection, sql);
+    if (positional.size() > parameters.count()) {
       throw new SQLException(
           "the statement has "
-              + parameters.size()
+              + parameters.count()
               + " parameters, but got "
               + positional.size()
               + " arguments",
           SqlState.WRONG_PARAMETER_COUNT.code());
     }
-    Object[] values = new Object[parameters.size()];
+    Object[] values = new Object[parameters.names().size()];
     for (int i = 0; i < values.length; i++) {
-      String name = parameters.get(i);
+      String name = parameters.names().get(i);
+      int position = parameters.positions().get(i);
       if (name != null && named.containsKey(name)) {
         values[i] = named.get(name);
       } else if (name != null && named.containsKey(name.substring(1))) {
         values[i] = named.get(name.substring(1));
-      } else if (i < positional.size()) {
-        values[i] = positional.get(i);
+      } else if (position < positional.size()) {
+        values[i] = positional.get(position);
       } else {
         throw new SQLException(
             "parameter " + (name == null ? String.valueOf(i + 1) : name) + " has no value",

@@ -2,7 +2,6 @@ package dev.lockstep.web.hrana;
 
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.JsonObject;
-import dev.lockstep.web.server.SessionOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ record HranaBatch(List<Step> steps) {
    * optionally ROLLBACK. The {@code PRAGMA foreign_keys} statements that migration tools add are
    * ignored. Rolling back such a batch undoes all its effects.
    */
-  static boolean isOneTransaction(List<StatementText> texts, SessionOptions options) {
+  static boolean isOneTransaction(List<StatementText> texts, boolean isStandardMode) {
     List<StatementText> rest =
         texts.stream().filter(text -> !text.has(StatementText.Trait.FOREIGN_KEYS)).toList();
     int last = rest.size() - 1;
@@ -78,6 +77,6 @@ record HranaBatch(List<Step> steps) {
         && rest.get(0).verb() == StatementText.Verb.BEGIN
         && rest.get(last).verb() == StatementText.Verb.COMMIT
         && rest.subList(1, last).stream()
-            .noneMatch(text -> text.controlsTransaction() || text.mayLeaveState(options));
+            .noneMatch(text -> text.controlsTransaction() || text.mayLeaveState(isStandardMode));
   }
 }

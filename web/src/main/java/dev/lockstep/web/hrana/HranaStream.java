@@ -67,6 +67,11 @@ final class HranaStream {
     return connection;
   }
 
+  /** Whether the database is in the standard mode. The stream must be connected. */
+  boolean isStandardMode() {
+    return connection.raw().isStandardMode();
+  }
+
   boolean isAutocommit() {
     return connection == null || !connection.isInTransaction();
   }

@@ -6,7 +6,6 @@ import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.StatementSplitter;
 import dev.lockstep.web.server.HttpException;
 import dev.lockstep.web.server.MemoryLease;
-import dev.lockstep.web.server.SessionOptions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +36,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     CREATE,
     DROP_TABLE,
     ALTER_USER,
+    ALTER_DATABASE,
     PRAGMA,
     EXPLAIN,
     OTHER
@@ -45,6 +45,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
   enum Trait {
     /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
     READ_ONLY,
+    /** SQLite's {@code BEGIN IMMEDIATE} or {@code EXCLUSIVE}, which libSQL calls the mode write. */
+    IMMEDIATE,
     /**
      * The statement has the form {@code INSERT … VALUES}. Unlike {@code INSERT … SELECT}, it cannot
      * generate more primary keys than the SQL lists rows.
@@ -57,6 +59,8 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     /** The statement reads columns' declarations, as {@code PRAGMA table_info} does. */
     TABLE_INFO,
     FOREIGN_KEYS,
+    /** An ALTER DATABASE that sets {@code sql_mode}. */
+    SQL_MODE,
     NAMED_LOCK,
     /** The statement changes a setting, or takes an advisory lock that outlasts a transaction. */
     SESSION,
@@ -106,19 +110,19 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
    * Whether this statement may leave session state on the connection: an open transaction, a
    * setting or a lock.
    */
-  boolean mayLeaveState(SessionOptions options) {
+  boolean mayLeaveState(boolean isStandardMode) {
     return verb == Verb.BEGIN
         || has(Trait.FOREIGN_KEYS)
         || has(Trait.NAMED_LOCK)
-        || changesSession(options);
+        || changesSession(isStandardMode);
   }
 
   /**
-   * Whether the stream must keep its connection for a setting or an advisory lock. Without the
-   * dialect, those end with the request or the transaction.
+   * Whether the stream must keep its connection for a setting or an advisory lock. In SQLite's
+   * mode, those end with the request or the transaction.
    */
-  boolean changesSession(SessionOptions options) {
-    return options.hasDialect() && has(Trait.SESSION);
+  boolean changesSession(boolean isStandardMode) {
+    return isStandardMode && has(Trait.SESSION);
   }
 
   private static final class Scanner {
@@ -205,6 +209,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         verb = Verb.ROLLBACK_TO;
       } else if (verb == Verb.BEGIN && word.equals("READONLY")) {
         traits.add(Trait.READ_ONLY);
+      } else if (verb == Verb.BEGIN && (word.equals("IMMEDIATE") || word.equals("EXCLUSIVE"))) {
+        traits.add(Trait.IMMEDIATE);
+      } else if (verb == Verb.ALTER_DATABASE && word.equals("SQL_MODE")) {
+        traits.add(Trait.SQL_MODE);
       } else if (verb == Verb.INSERT && word.equals("VALUES")) {
         traits.add(Trait.VALUES);
       } else if (verb == Verb.INSERT && word.equals("UPDATE")) {
@@ -241,7 +249,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
 
     private static Verb verbOf(String word) {
       return switch (word) {
-        case "BEGIN" -> Verb.BEGIN;
+        case "BEGIN", "START" -> Verb.BEGIN;
         case "COMMIT", "END" -> Verb.COMMIT;
         case "ROLLBACK", "ABORT" -> Verb.ROLLBACK;
         case "SELECT", "VALUES" -> Verb.SELECT;
@@ -250,6 +258,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         case "CREATE" -> Verb.CREATE;
         case "DROP TABLE" -> Verb.DROP_TABLE;
         case "ALTER USER", "ALTER ROLE" -> Verb.ALTER_USER;
+        case "ALTER DATABASE" -> Verb.ALTER_DATABASE;
         case "PRAGMA" -> Verb.PRAGMA;
         case "EXPLAIN" -> Verb.EXPLAIN;
         default -> Verb.OTHER;

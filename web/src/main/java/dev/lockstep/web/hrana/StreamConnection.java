@@ -20,19 +20,24 @@ import org.slf4j.LoggerFactory;
 final class StreamConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
   private static final Object[] NO_VALUES = {};
+  private static final String SERIALIZABLE = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE";
   private static final String HAS_ROWIDS =
       "SELECT 1 FROM pragma_table_list(?) WHERE type <> 'view' AND wr = 0";
 
   private final Account account;
   private final SessionOptions options;
-  private final Connection jdbc;
-  private final RawConnection raw;
   private final LostPragmas lostPragmas;
+  private final long openedNanoTime = System.nanoTime();
 
+  private Connection jdbc;
+  private RawConnection raw;
   private boolean mayHoldNamedLocks;
   private boolean broken;
 
-  /** Whether a stream with the dialect may have changed a setting or taken an advisory lock. */
+  /** Whether the database's mode or settings may have changed since the connection was opened. */
+  private boolean hasSeenChangeOfDatabase;
+
+  /** Whether a stream may have changed a setting or taken an advisory lock. */
   private boolean mayHaveChangedSession;
 
   /**
@@ -67,8 +72,12 @@ final class StreamConnection implements AutoCloseable {
     this.lostPragmas = lostPragmas;
     this.account = account;
     this.options = options;
-    this.jdbc = account.connect(options);
-    this.raw = jdbc.unwrap(RawConnection.class);
+    connect();
+  }
+
+  private void connect() throws SQLException {
+    jdbc = account.connect(options);
+    raw = jdbc.unwrap(RawConnection.class);
   }
 
   Account account() {
@@ -98,6 +107,14 @@ final class StreamConnection implements AutoCloseable {
     return commitFailed || raw.isInTransaction();
   }
 
+  boolean wasOpenedBefore(long nanoTime) {
+    return openedNanoTime - nanoTime < 0;
+  }
+
+  boolean hasSeenChangeOfDatabase() {
+    return hasSeenChangeOfDatabase;
+  }
+
   boolean isBroken() {
     return broken;
   }
@@ -121,6 +138,9 @@ final class StreamConnection implements AutoCloseable {
       if (text.verb() == StatementText.Verb.BEGIN) {
         commitFailed = false;
         jdbc.setReadOnly(text.has(StatementText.Trait.READ_ONLY));
+        if (expectsSerializable(text)) {
+          raw.execute(SERIALIZABLE, NO_VALUES, false, 0).close();
+        }
       } else if (text.verb() == StatementText.Verb.ROLLBACK) {
         forgetStream();
       }
@@ -137,16 +157,28 @@ final class StreamConnection implements AutoCloseable {
     }
   }
 
+  /**
+   * Whether a BEGIN needs more than the database's default level. With libSQL's modes write and
+   * read, clients rely on seeing no other transaction's changes. A request that names the dialect
+   * asks for READ COMMITTED, as such a URL does.
+   */
+  private boolean expectsSerializable(StatementText begin) {
+    return (begin.has(StatementText.Trait.IMMEDIATE) || begin.has(StatementText.Trait.READ_ONLY))
+        && raw.isStandardMode()
+        && !options.namesDialect();
+  }
+
   /** Executes a statement other than BEGIN, COMMIT or ROLLBACK. */
   RawResult execute(StatementText text, Object[] values, boolean generatedKeys, long rowsMax)
       throws SQLException {
     checkNoFailedCommit();
     checkSessionFunctions(text);
     mayHoldNamedLocks |= text.has(StatementText.Trait.NAMED_LOCK);
-    mayHaveChangedSession |= text.changesSession(options);
+    mayHaveChangedSession |= text.changesSession(raw.isStandardMode());
     switch (text.verb()) {
       case ROLLBACK_TO -> forgetStream();
       case ALTER_USER -> mayKnowNewPassword = true;
+      case ALTER_DATABASE -> hasSeenChangeOfDatabase = true;
       case CREATE -> lostPragmas.recordCreate(account.user(), System.nanoTime());
       case DROP_TABLE -> {
         return dropTable(text.sql());
@@ -157,7 +189,20 @@ final class StreamConnection implements AutoCloseable {
     if (text.has(StatementText.Trait.FOREIGN_KEYS)) {
       lostPragmas.recordSetting(this, account.user(), raw.enforcesForeignKeys());
     }
+    if (text.has(StatementText.Trait.SQL_MODE) && !raw.isStandardMode() && !raw.isInTransaction()) {
+      reconnect();
+    }
     return result;
+  }
+
+  /** Lets the stream go on after it has switched the SQL mode, which ends every connection. */
+  private void reconnect() {
+    try (Connection ended = jdbc) {
+      connect();
+    } catch (SQLException e) {
+      LOG.debug("a stream cannot go on after the switch of the SQL mode", e);
+      broken = true;
+    }
   }
 
   private RawResult dropTable(String sql) throws SQLException {
@@ -231,9 +276,9 @@ final class StreamConnection implements AutoCloseable {
 
   void recordFailure(SQLException failure) {
     String state = HranaError.sqlStateOf(failure);
-    if (state.startsWith("08")
-        || state.startsWith("28")
-        || state.equals(SqlState.ADMIN_SHUTDOWN.code())) {
+    boolean wasEnded = state.equals(SqlState.ADMIN_SHUTDOWN.code());
+    hasSeenChangeOfDatabase |= wasEnded;
+    if (wasEnded || state.startsWith("08") || state.startsWith("28")) {
       broken = true;
       account.requireLogin();
     }

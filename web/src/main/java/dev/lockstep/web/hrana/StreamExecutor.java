@@ -40,9 +40,8 @@ final class StreamExecutor {
 
   void execute(HranaStatement statement, ResultSink sink) throws SQLException, IOException {
     StatementText text = single(statement.sql());
-    Object[] values = statement.arguments().bind(raw().parameterNames(text.sql()));
-    // With the dialect, generated keys are whole rows, and would replace those of RETURNING.
-    boolean wantsRowid = text.verb() == StatementText.Verb.INSERT && !stream.options().hasDialect();
+    Object[] values = statement.arguments().bind(raw(), text.sql());
+    boolean wantsRowid = text.verb() == StatementText.Verb.INSERT;
     execute(text, values, wantsRowid, statement.rowsMax(), sink);
   }
 
@@ -66,7 +65,7 @@ final class StreamExecutor {
     try {
       RawConnection.Description description = raw().describe(text.sql());
       return new StatementDescription(
-          raw().parameterNames(text.sql()),
+          StatementParameters.of(raw(), text.sql()).namesByPosition(),
           description.columns(),
           text.verb() == StatementText.Verb.EXPLAIN,
           !description.writes());

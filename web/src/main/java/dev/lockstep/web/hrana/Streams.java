@@ -92,8 +92,8 @@ final class Streams {
     if (entry != null && entry.stream().account().equals(account)) {
       if (!entry.stream().options().equals(options)) {
         throw HttpException.badRequest(
-            "the stream began with another dialect or time zone; send the same headers with each"
-                + " of its requests");
+            "the stream began with other headers, such as another time zone; send the same ones"
+                + " with each of its requests");
       }
       return parked.remove(baton).stream();
     }

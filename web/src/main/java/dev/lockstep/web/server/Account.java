@@ -34,9 +34,6 @@ public final class Account {
   /** The result of the last successful login; null until the cluster has accepted the password. */
   private volatile ClusterAddress.LoginResult login;
 
-  /** Whether the database is known to have the standard mode, which it never leaves. */
-  private volatile boolean hasSeenStandardMode;
-
   private volatile long loginNanoTime;
   private volatile boolean loginDue = true;
   private volatile long usedNanoTime = System.nanoTime();
@@ -87,27 +84,10 @@ public final class Account {
 
   /** Opens a connection as this user, which the caller must close. */
   public Connection connect() throws SQLException {
-    return open(SessionOptions.DEFAULT);
+    return connect(SessionOptions.DEFAULT);
   }
 
-  /** Like {@link #connect()}, but refuses the dialect for a database in SQLite's mode. */
   public Connection connect(SessionOptions options) throws SQLException {
-    if (options.hasDialect() && !hasSeenStandardMode) {
-      try (Connection plain = connect()) {
-        if (!plain.getClientInfo("sqlMode").equals("standard")) {
-          throw new SQLException(
-              "the dialect needs the standard mode, but the database is in SQLite's mode; to switch"
-                  + " it for good, an administrator must run ALTER DATABASE SET sql_mode ="
-                  + " standard",
-              SqlState.NOT_IN_PREREQUISITE_STATE.code());
-        }
-      }
-      hasSeenStandardMode = true;
-    }
-    return open(options);
-  }
-
-  private Connection open(SessionOptions options) throws SQLException {
     try (LoginQueue.Permit permit =
         logins.enter(cluster.throttledName(credentials, requested), true)) {
       return cluster.connect(credentials, database(), nodes(), options);

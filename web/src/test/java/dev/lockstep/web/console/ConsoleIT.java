@@ -142,10 +142,19 @@ final class ConsoleIT {
     String chromium = findBrowser();
     try (LocalCluster node = LocalCluster.start(directory.resolve("open"), 1)) {
       node.awaitLeader(PATIENCE);
-      try (Connection connection = DriverManager.getConnection(node.jdbcUrl());
-          WebPort port = TestPorts.open(node)) {
-        execute(connection, "ALTER DATABASE SET sql_mode = standard");
+      try (WebPort port = TestPorts.open(node)) {
         runScript("daily-work.test.js", chromium, port);
+      }
+    }
+  }
+
+  @Test
+  void olderTimestampsStayInUtcAndTheUserIsTold() throws Exception {
+    String chromium = findBrowser();
+    try (LocalCluster node = LocalCluster.startInSqliteMode(directory.resolve("older"), 1)) {
+      node.awaitLeader(PATIENCE);
+      try (WebPort port = TestPorts.open(node)) {
+        runScript("older-timestamps.test.js", chromium, port);
       }
     }
   }

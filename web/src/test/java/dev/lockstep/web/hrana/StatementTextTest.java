@@ -2,7 +2,6 @@ package dev.lockstep.web.hrana;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.web.server.SessionOptions;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,8 +52,7 @@ final class StatementTextTest {
   void onlyAWholeTransactionMayBeRepeated(String steps, boolean expected) {
     assertThat(
             HranaBatch.isOneTransaction(
-                Stream.of(steps.split(";")).map(StatementText::of).toList(),
-                SessionOptions.DEFAULT))
+                Stream.of(steps.split(";")).map(StatementText::of).toList(), false))
         .isEqualTo(expected);
   }
 }
