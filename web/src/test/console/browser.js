@@ -90,12 +90,12 @@ export async function runSql(page, sql) {
 }
 
 /** Returns a function that runs statements on one connection, and rejects if one fails. */
-export function connect(url, token, headers = {}) {
+export function connect(url, token) {
   let baton = null;
   return async (...statements) => {
     const response = await fetch(new URL("v3/pipeline", url), {
       method: "POST",
-      headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
+      headers: token ? { Authorization: `Bearer ${token}` } : {},
       body: JSON.stringify({
         baton,
         requests: statements.map((sql) => ({ type: "execute", stmt: { sql } })),

@@ -7,8 +7,7 @@ const { CONSOLE_URL, MARKUP } = process.env;
 const ODD = `${MARKUP}"';`;
 const QUOTED = `"${ODD.replaceAll('"', '""')}"`;
 const PASSWORD = "it's \\ {d ?";
-const runAs = (token, ...statements) =>
-  connect(CONSOLE_URL, token, { "Lockstep-Dialect": "postgresql15" })(...statements);
+const runAs = (token, ...statements) => connect(CONSOLE_URL, token)(...statements);
 const run = (...statements) => runAs(undefined, ...statements);
 
 await run(

@@ -180,10 +180,7 @@ test("the JDBC URL names silent nodes too, and never asks to switch the SQL mode
     leader: null,
   });
   assert.equal(jdbcUrl(report("sqlite"), "shop", false), "jdbc:lockstep://a:1,[::1]:2/shop");
-  assert.match(
-    jdbcUrl(report("standard"), "shop", true),
-    /shop\?dialect=postgresql15&sslrootcert=ca.crt$/,
-  );
+  assert.match(jdbcUrl(report("standard"), "shop", true), /shop\?sslrootcert=ca.crt$/);
 });
 
 test("only a long transaction shows its progress", () => {

@@ -8,7 +8,7 @@ import {
   queryCatalog,
   storedName,
 } from "./catalog.js";
-import { dialectZone, query, queryInDialect, quoteName, shownName } from "./database.js";
+import { isStandardMode, query, quoteName, shownName } from "./database.js";
 import { listRoutines } from "./routines.js";
 
 /**
@@ -82,13 +82,13 @@ async function loadRoles() {
 
 /** Returns the routines as targets, and the grants on them. */
 async function loadRoutineRights() {
-  if (!(await dialectZone())) return { targets: [], grants: [] };
+  if (!(await isStandardMode())) return { targets: [], grants: [] };
   const [routines, rows] = await Promise.all([
-    queryInDialect(`SELECT proname || '_' || CAST(p.oid AS BIGINT) AS id,
+    query(`SELECT proname || '_' || CAST(p.oid AS BIGINT) AS id,
         ${storedName("pronamespace", "proname")} AS name, oidvectortypes(proargtypes) AS types
       FROM pg_catalog.pg_proc p ORDER BY 2, 3`),
     // Unlike lockstep.grants, this view says which of several routines with one name is meant.
-    queryInDialect("SELECT grantee, specific_name FROM information_schema.routine_privileges"),
+    query("SELECT grantee, specific_name FROM information_schema.routine_privileges"),
   ]);
   const byId = new Map(routines.map(({ id, name, types }) => [id, routineTarget(name, types)]));
   const grants = rows.flatMap(({ grantee, specific_name }) => {
@@ -252,10 +252,7 @@ export function revokeSql({ grantee, target, privileges }) {
   return `${target.prefix ?? ""}REVOKE ${privileges.join(", ")}${target.clause} FROM ${roleSql(grantee)}`;
 }
 
-/**
- * Runs a statement with the dialect, in which a right in an unknown schema is refused.
- * @param {string} sql
- */
+/** @param {string} sql */
 export async function changeAccess(sql) {
-  await queryInDialect(sql);
+  await query(sql);
 }

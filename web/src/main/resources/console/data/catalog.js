@@ -2,7 +2,7 @@
  * @file Reads what a database contains: schemas, tables, types and keys. Objects have their stored
  * names, which include any schema but `public`.
  */
-import { dialectZone, query, quoteName } from "./database.js";
+import { isStandardMode, query, quoteName } from "./database.js";
 
 /** @import { Row } from "./database.js" */
 
@@ -20,7 +20,7 @@ const KINDS = { r: "table", v: "view", m: "materialized view", S: "sequence" };
  * @param {Parameters<typeof query>} request
  */
 export async function queryCatalog(...request) {
-  return (await dialectZone()) ? query(...request) : [];
+  return (await isStandardMode()) ? query(...request) : [];
 }
 
 /**
@@ -95,7 +95,7 @@ export async function listTables() {
   const kinds = new Map(relations.map(({ name, relkind }) => [keyOf(name), KINDS[relkind]]));
   feeds.forEach(({ name }) => kinds.set(keyOf(name), "feed"));
   // The views that the catalog does not list store other objects, such as types and routines.
-  const hasCatalog = Boolean(await dialectZone());
+  const hasCatalog = await isStandardMode();
   return stored
     .filter(
       ({ name, type }) =>

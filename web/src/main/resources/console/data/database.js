@@ -1,6 +1,6 @@
 /**
  * @file Runs SQL through the protocol Hrana. Each call opens a stream and closes it again. The user's
- * statements and rows get an application's dialect, and the console's own queries get none.
+ * statements and rows have the browser's time zone, and the console's own queries run in UTC.
  */
 import { request } from "./api.js";
 import { loadSetup } from "./setup.js";
@@ -11,25 +11,42 @@ import { textOf, withByteaTexts } from "./values.js";
 
 export const ROWS_MAX = 10_000;
 
-/** @type {string | undefined} known once the database has the standard mode, which is for good */
-let knownZone;
+/** Whether the database is known to have the standard mode, which is for good. */
+let hasSeenStandardMode = false;
+
+/** @type {string | undefined} the browser's time zone, once the database has accepted it */
+let acceptedZone;
+
+export async function isStandardMode() {
+  hasSeenStandardMode ||=
+    (await query("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_lockstep_mode'")).length > 0;
+  return hasSeenStandardMode;
+}
 
 /**
- * Returns the time zone of the user's statements. In SQLite's mode they have no zone and no dialect.
- * @returns {Promise<string | undefined>}
+ * Returns the time zone of the user's statements. In SQLite's mode they have none. A database whose
+ * timestamps are in UTC refuses the browser's zone, and the user must be told so.
+ * @returns {Promise<{ zone?: string, refusedZone?: string }>}
  */
-export async function dialectZone() {
-  if (knownZone) return knownZone;
-  const marks = await query("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_lockstep_mode'");
-  if (marks.length > 0) knownZone = (await loadSetup()).timeZone;
-  return knownZone;
+export async function userZone() {
+  if (acceptedZone) return { zone: acceptedZone };
+  if (!(await isStandardMode())) return {};
+  const { timeZone } = await loadSetup();
+  try {
+    await executeStatement({ sql: "SELECT 1", args: [] }, { zone: timeZone });
+  } catch (error) {
+    if (!String(error).includes("timestamps = local")) throw error;
+    return { zone: "UTC", refusedZone: timeZone };
+  }
+  acceptedZone = timeZone;
+  return { zone: timeZone };
 }
 
 /**
  * @typedef {object} Options
  * @property {string} [id] by which {@link cancel} finds the pipeline
  * @property {AbortSignal} [signal] closes the HTTP connection, which cancels the statement
- * @property {string} [zone] asks for the dialect, in this time zone
+ * @property {string} [zone] the result of {@link userZone}
  */
 
 /**
@@ -40,7 +57,7 @@ export async function dialectZone() {
 async function pipeline(requests, { id, signal, zone } = {}) {
   const headers = {
     ...(id && { "Lockstep-Request-Id": id }),
-    ...(zone && { "Lockstep-Dialect": "postgresql15", "Lockstep-Time-Zone": zone }),
+    ...(zone && { "Lockstep-Time-Zone": zone }),
   };
   /** @type {{ results: { response?: object, error?: { message: string } }[] }} */
   const { results } = await request(
@@ -85,19 +102,15 @@ export async function query(sql, ...parameters) {
 }
 
 /**
- * Runs a statement as an application does: with the dialect, unless the mode is SQLite's.
- * @param {string} sql
- */
-export async function queryInDialect(sql) {
-  return rowsOf(await executeStatement({ sql, args: [] }, { zone: await dialectZone() }));
-}
-
-/**
  * @param {Result} result
- * @returns {Row[]}
+ * @returns {Row[]} with booleans as 0 and 1 in both modes
  */
 function rowsOf({ cols, rows }) {
-  return rows.map((row) => Object.fromEntries(cols.map(({ name }, i) => [name, textOf(row[i])])));
+  /** @param {Value} value */
+  const plainText = (value) => (value.type === "integer" ? value.value : textOf(value));
+  return rows.map((row) =>
+    Object.fromEntries(cols.map(({ name }, i) => [name, plainText(row[i])])),
+  );
 }
 
 /**
@@ -105,7 +118,7 @@ function rowsOf({ cols, rows }) {
  * @param {string} sql
  */
 export async function explain(sql) {
-  const zone = await dialectZone();
+  const { zone } = await userZone();
   const [{ result }] = await pipeline([{ type: "describe", sql }], { zone });
   const args = Array(result.params.length).fill({ type: "null" });
   const rows = rowsOf(await executeStatement({ sql, args }, { zone }));
@@ -132,7 +145,7 @@ export async function split(sql) {
  * Runs statements until one fails.
  * @param {string[]} statements
  * @param {string} id by which {@link cancel} finds the script
- * @param {string | undefined} zone the result of {@link dialectZone}
+ * @param {string | undefined} zone the result of {@link userZone}
  * @returns {Promise<ScriptOutcome>}
  */
 export async function runScript(statements, id, zone) {

@@ -1,6 +1,5 @@
 /** @file What the web port offers, and how a program connects to the cluster. */
 import { request } from "./api.js";
-import { leadingStatus } from "./cluster.js";
 
 /**
  * @typedef {object} Setup
@@ -23,11 +22,5 @@ export function loadSetup() {
  */
 export function jdbcUrl(report, database, tls) {
   const hosts = report.nodes.map(({ address }) => address).join(",");
-  const properties = [
-    leadingStatus(report)["setting.sqlMode"] === "standard" && "dialect=postgresql15",
-    tls && "sslrootcert=ca.crt",
-  ]
-    .filter(Boolean)
-    .join("&");
-  return `jdbc:lockstep://${hosts}/${encodeURIComponent(database)}${properties && `?${properties}`}`;
+  return `jdbc:lockstep://${hosts}/${encodeURIComponent(database)}${tls ? "?sslrootcert=ca.crt" : ""}`;
 }

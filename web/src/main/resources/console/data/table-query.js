@@ -8,7 +8,7 @@ import { decimalScale } from "./values.js";
 
 /**
  * @typedef {{ name: string, isView: boolean, columns: Row[], zone?: string }} Source a table or a
- *   view. It has a time zone if it is read with the dialect.
+ *   view. It has a time zone unless the mode is SQLite's.
  * @typedef {{ column: Row, operator: string, value: string }} Filter
  * @typedef {{ column: Row, descending: boolean }} Sort
  * @typedef {{ sql: string, args: Value[] }} Statement
@@ -122,16 +122,16 @@ function matchingRows(source, filters) {
 
 /**
  * @param {Filter} filter
- * @param {boolean} hasDialect
+ * @param {boolean} isStandardMode
  * @returns {Statement}
  */
-function condition({ column, operator, value }, hasDialect) {
+function condition({ column, operator, value }, isStandardMode) {
   const cell = reference(column.name);
   /** @type {Value} */
   const text = { type: "text", value };
   if (!takesValue(operator)) return { sql: `${cell} ${NULL_TESTS[operator]}`, args: [] };
   if (operator === "contains") {
-    const shown = (hasDialect && postgresText(column)) || shownText(column, hasDialect);
+    const shown = (isStandardMode && postgresText(column)) || shownText(column, isStandardMode);
     return { sql: `instr(lower(${shown}), lower(?)) > 0`, args: [text] };
   }
   const comparison = `${cell} ${COMPARISONS[operator]}`;
@@ -163,7 +163,7 @@ function convertedValue({ type }, value) {
 }
 
 /**
- * Returns an expression for a cell's text with the dialect, if it is a boolean or an instant.
+ * Returns an expression for a cell's text in the standard mode, if it is a boolean or an instant.
  * @param {Row} column
  */
 function postgresText({ name, type }) {
@@ -176,11 +176,11 @@ function postgresText({ name, type }) {
  * Returns an expression for a cell's text as the console shows it. A cast would not do: the
  * standard mode refuses it for some decimals, and turns booleans into words.
  * @param {Row} column
- * @param {boolean} hasDialect
+ * @param {boolean} isStandardMode
  */
-function shownText({ name, type }, hasDialect) {
+function shownText({ name, type }, isStandardMode) {
   const cell = reference(name);
-  const blob = hasDialect ? `'\\x' || hex(${cell})` : `quote(${cell})`;
+  const blob = isStandardMode ? `'\\x' || hex(${cell})` : `quote(${cell})`;
   const scale = decimalScale(type);
   const padded = `WHEN round(${cell}, ${scale}) = ${cell} THEN printf('%.${scale}f', ${cell})`;
   return `CASE WHEN typeof(${cell}) = 'blob' THEN ${blob} ${scale > 0 ? padded : ""}

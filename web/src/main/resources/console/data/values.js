@@ -1,7 +1,7 @@
 /** @file Results of statements as text and as CSV. Integers stay text, which keeps all 64 bits. */
 
 /**
- * A value in the protocol Hrana. With the dialect, a number also has PostgreSQL's `text` for it.
+ * A value in the protocol Hrana. In the standard mode, a number also has PostgreSQL's `text` for it.
  * @typedef {{ type: "null" } | { type: "integer" | "text", value: string, text?: string }
  *   | { type: "float", value: number, text?: string } | { type: "blob", base64: string }} Value
  */

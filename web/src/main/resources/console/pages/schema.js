@@ -9,14 +9,7 @@ import {
   splitName,
   typeFinder,
 } from "../data/catalog.js";
-import {
-  dialectZone,
-  listColumns,
-  query,
-  quoteName,
-  shownName,
-  shownSql,
-} from "../data/database.js";
+import { listColumns, query, quoteName, shownName, shownSql, userZone } from "../data/database.js";
 import { CLOCK_DEFAULTS, commentsOf, withoutTypeChecks } from "../data/definitions.js";
 import { listFunctionTriggers, listRoutines } from "../data/routines.js";
 import { tableSql } from "../data/table-query.js";
@@ -35,6 +28,7 @@ import {
   placeholder,
   schemaLink,
   table,
+  utcNotice,
 } from "../ui/widgets.js";
 
 /** @import { Row } from "../data/database.js" */
@@ -220,7 +214,7 @@ async function indexesCard({ name }) {
 async function rowsCard({ name, type, kind }, signal) {
   // Leave out the hidden columns of virtual tables, as SELECT * does.
   const columns = (await listColumns(name)).filter(({ hidden }) => hidden !== "1");
-  const zone = await dialectZone();
+  const { zone, refusedZone } = await userZone();
   const source = { name, isView: type === "view", columns, zone };
   const browser = new TableBrowser(source, signal);
   const href = editorLink(`SELECT * FROM ${tableSql(source)} LIMIT 100;`);
@@ -247,6 +241,7 @@ async function rowsCard({ name, type, kind }, signal) {
         h("a.button", { href }, icon("sql"), "Query"),
       ],
     },
+    refusedZone && h("div.padded", utcNotice(refusedZone)),
     browser.element,
   );
 }

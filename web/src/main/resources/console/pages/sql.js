@@ -1,6 +1,6 @@
 /** @file Runs and explains the statements that the user types. */
 import { NoAnswerError } from "../data/api.js";
-import { cancel, dialectZone, explain, ROWS_MAX, runScript, split } from "../data/database.js";
+import { cancel, explain, ROWS_MAX, runScript, split, userZone } from "../data/database.js";
 import { locateError } from "../data/error-range.js";
 import {
   addToHistory,
@@ -16,7 +16,16 @@ import { count, duration, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { planTree } from "../ui/plan.js";
 import { resultGrid } from "../ui/result.js";
-import { button, card, dialog, editorLink, errorNotice, notice, table } from "../ui/widgets.js";
+import {
+  button,
+  card,
+  dialog,
+  editorLink,
+  errorNotice,
+  notice,
+  table,
+  utcNotice,
+} from "../ui/widgets.js";
 
 /** @import { Result } from "../data/values.js" */
 /** @import { Content } from "../ui/dom.js" */
@@ -108,7 +117,7 @@ class Worksheet {
     const statements = await split(sql);
     if (statements.length === 0) return notice("warn", "There is no statement to run.");
     addToHistory(sql);
-    const zone = await dialectZone();
+    const { zone, refusedZone } = await userZone();
     this.#scriptId = crypto.getRandomValues(new Uint32Array(4)).join("-");
     this.#renderControls();
     const began = performance.now();
@@ -123,6 +132,7 @@ class Worksheet {
       statements.length > 1 ? `Statement ${results.length + 1} of ${statements.length}: ` : "";
     return [
       message && notice("bad", place + message),
+      refusedZone && utcNotice(refusedZone),
       rolledBack
         ? notice("warn", "The transaction was rolled back, because the run ended before a COMMIT.")
         : results.length > 0 && summary(results, millis, zone),

@@ -55,6 +55,16 @@ export function notice(tone, text) {
   );
 }
 
+/** @param {string} refusedZone the browser's */
+export function utcNotice(refusedZone) {
+  return notice(
+    "warn",
+    `Times are in UTC here, not in ${refusedZone}, because this database may hold timestamps that ` +
+      "were stored in UTC. Once they are local times, an administrator can confirm that with " +
+      "ALTER DATABASE SET timestamps = local.",
+  );
+}
+
 /** @param {unknown} error */
 export function errorNotice(error) {
   return notice("bad", error instanceof Error ? error.message : String(error));
