@@ -2,13 +2,12 @@
 # beside this file, and how to found the cluster.
 #
 # Applications that you add as services connect to
-#   jdbc:lockstep://db1:7400,db2:7400,db3:7400/shop?dialect=postgresql15&sslrootcert=ca.crt
+#   jdbc:lockstep://db1:7400,db2:7400,db3:7400/shop?sslrootcert=ca.crt
 name: lockstep
 
 x-settings: &settings
   LOCKSTEP_CLUSTER: shop
   LOCKSTEP_DATABASE: shop
-  LOCKSTEP_SQL_MODE: standard
   # A node with an empty volume waits for these nodes, and joins them. It never founds a cluster.
   LOCKSTEP_JOIN: db1:7400,db2:7400,db3:7400
   # The image would found a single node.

@@ -2,7 +2,7 @@
 # "lockstep" and "lockstep-archive", and how to found the cluster.
 #
 # Applications in the same namespace connect to
-#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?dialect=postgresql15&sslrootcert=ca.crt
+#   jdbc:lockstep://lockstep-0.lockstep-nodes:7400,lockstep-1.lockstep-nodes:7400,lockstep-2.lockstep-nodes:7400/shop?sslrootcert=ca.crt
 apiVersion: v1
 kind: Service
 metadata:
@@ -77,7 +77,6 @@ spec:
             - name: LOCKSTEP_CLUSTER
               value: shop
             - {name: LOCKSTEP_DATABASE, value: shop}
-            - {name: LOCKSTEP_SQL_MODE, value: standard}
             - name: LOCKSTEP_NODE
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 final class DevConsoleIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String TIMEOUTS = "&loginTimeout=300s&failoverTimeout=300s";
+  private static final String TIMEOUTS = "?loginTimeout=300s&failoverTimeout=300s";
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int PORTS = 13;
   private static final List<String> ACTIONS =

@@ -86,12 +86,10 @@ final class DistributionContentIT {
   }
 
   @Test
-  void deploymentFilesChooseTheStandardMode() {
-    assertThat(home.resolve("deploy/docker/Dockerfile"))
-        .content()
-        .contains("LOCKSTEP_SQL_MODE=standard");
-    assertThat(home.resolve("deploy/kubernetes/lockstep.yaml"))
-        .content()
-        .contains("LOCKSTEP_SQL_MODE, value: standard");
+  void deploymentFilesLeaveTheModeAndTheSqlToTheDefaults() {
+    for (String file :
+        List.of("docker/Dockerfile", "docker/compose.yaml", "kubernetes/lockstep.yaml")) {
+      assertThat(home.resolve("deploy/" + file)).content().doesNotContain("SQL_MODE", "dialect");
+    }
   }
 }

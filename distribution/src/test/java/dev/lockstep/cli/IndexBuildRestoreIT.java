@@ -35,7 +35,6 @@ final class IndexBuildRestoreIT {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("nodes"), 1)) {
       cluster.awaitLeader(PATIENCE);
       node = cluster.jdbcUrl("n1").replaceAll(".*//|/.*", "");
-      sql("shop", "ALTER DATABASE SET sql_mode = standard");
       sql("shop", TABLE);
       CompletableFuture<?> build =
           CompletableFuture.runAsync(() -> sql("shop", "CREATE INDEX CONCURRENTLY by_v ON t (v)"));

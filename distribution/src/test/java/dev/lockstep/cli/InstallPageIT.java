@@ -73,7 +73,7 @@ final class InstallPageIT {
 
   private static String page() throws IOException {
     return Files.readString(Path.of("../docs/operations/INSTALL.md"))
-        .replace("?dialect", "?" + TIMEOUTS + "&dialect")
+        .replace("?sslrootcert", "?" + TIMEOUTS + "&sslrootcert")
         .replace("sql db1:7400", "sql 'db1:7400?" + TIMEOUTS + "'");
   }
 

@@ -45,10 +45,6 @@ final class InstalledClusterIT {
           .pollInterval(Duration.ofSeconds(3))
           .until(() -> installation.lockstep("status", addresses).exitCode() == 0);
 
-      assertThat(directory.resolve("n1.log"))
-          .content()
-          .contains("the new database shop is in SQLite's SQL mode", "--sql-mode standard");
-
       Run sql =
           installation.lockstep(
               Map.of("LOCKSTEP_URL", addresses + DATABASE),

@@ -169,7 +169,7 @@ final class InvertedIndexIT {
 
   private static Connection connect(String database) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:lockstep://" + database + "?dialect=postgresql15&loginTimeout=5m&failoverTimeout=5m");
+        "jdbc:lockstep://" + database + "?loginTimeout=5m&failoverTimeout=5m");
   }
 
   private void writeAndCompare(Connection connection) throws SQLException {

@@ -3,8 +3,6 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.state.StateDirectory;
-import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,23 +45,16 @@ final class OldDataIT {
     Path data = unpack("data-of-format-1");
     // As after a power failure: the last 25 rows are only in the log.
     Files.delete(data.resolve("shop/state/1/data.db-wal"));
+    Path upgrade = installation.home().resolve("upgrade");
+    Path away = Files.move(upgrade, directory.resolve("away"));
+    Installation.Run refused =
+        installation.lockstep("start", "--data", data.toString(), "--address", freeAddress());
+    assertThat(refused.out() + refused.err()).contains("org.rocksdb:rocksdbjni");
+    Files.move(away, upgrade);
 
     assertThat(startAndAsk(installation, data, COUNT)).isEqualTo("100");
 
     assertThat(data.resolve("shop/log/log")).doesNotExist();
-    // A single node switches its format at once. One with an old peer would still be at format 1.
-    for (Path state : StateDirectory.numberedIn(data.resolve("shop/state"))) {
-      try (SqliteWriter writer = SqliteWriter.open(state.resolve(StateDirectory.FILE))) {
-        writer.execute("UPDATE sqlite_lockstep_state SET format = 1");
-      }
-    }
-    Path upgrade = installation.home().resolve("upgrade");
-    Path away = Files.move(upgrade, directory.resolve("away"));
-    assertThat(installation.lockstep("downgrade", "--data", data.toString()).err())
-        .contains("org.rocksdb:rocksdbjni");
-    Files.move(away, upgrade);
-    assertThat(installation.lockstep("downgrade", "--data", data.toString()).exitCode()).isZero();
-    assertThat(data.resolve("shop/log/log/CURRENT")).exists();
   }
 
   /** The log has a long write, a transaction and random numbers behind its snapshot. */
@@ -123,9 +114,13 @@ final class OldDataIT {
     assertThat(startAndAsk(installation, data, CHECKSUM)).isEqualTo(CHECKSUM_OF_FORMAT_2);
   }
 
-  private String startAndAsk(Installation installation, Path data, String query) throws Exception {
+  private static String freeAddress() throws IOException {
     List<Integer> ports = FreePorts.find(2);
-    String address = "127.0.0.1:%d:%d".formatted(ports.get(0), ports.get(1));
+    return "127.0.0.1:%d:%d".formatted(ports.get(0), ports.get(1));
+  }
+
+  private String startAndAsk(Installation installation, Path data, String query) throws Exception {
+    String address = freeAddress();
     Path output = directory.resolve("output");
     Process node =
         installation
@@ -140,13 +135,13 @@ final class OldDataIT {
             assertThat(node.isAlive()).as(Files.readString(output)).isTrue();
           })
           .ignoreExceptionsInstanceOf(SQLException.class)
-          .until(() -> ask(ports.get(1), query), answer -> true);
+          .until(() -> ask(address.split(":", -1)[2], query), answer -> true);
     } finally {
       node.destroyForcibly().waitFor();
     }
   }
 
-  private static String ask(int port, String query) throws SQLException {
+  private static String ask(String port, String query) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection("jdbc:lockstep://127.0.0.1:" + port + "/shop");
         Statement statement = connection.createStatement();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Unusual schemas reach a new cluster unchanged, with indexes that fit their rows. */
 @Tag("slow")
 final class RestoredSchemasIT {
-  private static final String STANDARD = "ALTER DATABASE SET sql_mode = standard;";
+  private static final String STANDARD = "/* standard mode */ ";
   private static final String NUMBERS =
       "CREATE TABLE log AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <"
           + " 500) SELECT CAST(i / 7.0 AS REAL) AS x, CAST(i AS TEXT) AS s FROM n;";
@@ -54,7 +54,11 @@ final class RestoredSchemasIT {
   void plainBackupIsRestored(String script) throws Exception {
     String backup = directory + "/backup.db";
     String definitions;
-    try (LocalCluster cluster = LocalCluster.start(directory, 1);
+    boolean isStandard = script.startsWith(STANDARD);
+    try (LocalCluster cluster =
+            isStandard
+                ? LocalCluster.start(directory, 1)
+                : LocalCluster.startInSqliteMode(directory, 1);
         Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = connection.createStatement()) {
       for (String sql : (NUMBERS + script).split(";", -1)) {
@@ -67,7 +71,7 @@ final class RestoredSchemasIT {
     try (SqliteWriter restored = newNode("restore", backup)) {
       assertThat(value(restored.connection(), "PRAGMA integrity_check")).isEqualTo("ok");
       assertThat(value(restored.connection(), DEFINITIONS)).isEqualTo(definitions);
-      assertThat(SqlMode.isStandard(restored.connection())).isEqualTo(script.startsWith(STANDARD));
+      assertThat(SqlMode.isStandard(restored.connection())).isEqualTo(isStandard);
     }
   }
 

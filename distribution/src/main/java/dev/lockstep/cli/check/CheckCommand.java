@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
-      "  lockstep check --dialect postgresql15 src/main/resources/db/migration",
+      "  lockstep check src/main/resources/db/migration",
       "  lockstep check common postgresql --placeholder owner=shop"
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -69,13 +69,10 @@ public final class CheckCommand implements Callable<Integer> {
       description = "SQL mode of the database. Default: ${DEFAULT-VALUE}.")
   private SqlModeFlag sqlMode;
 
-  @Option(
-      names = "--dialect",
-      paramLabel = "postgresql15|postgresql",
-      description = "Runs the migrations as a connection with that dialect does.")
+  /** Has no effect, because the SQL mode decides. */
+  @Option(names = "--dialect", hidden = true)
   private Dialect dialect;
 
-  /** The values of the driver's property {@code dialect}. */
   enum Dialect {
     POSTGRESQL15,
     POSTGRESQL
@@ -131,9 +128,8 @@ public final class CheckCommand implements Callable<Integer> {
     ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
     progress.at("Starting a throwaway node", "");
     // The check goes on after a failed statement, to report all of them.
-    String properties = "&autosave=always" + (dialect == null ? "" : "&dialect=" + dialect);
     try (ThrowawayNode node = new ThrowawayNode();
-        Connection connection = ThrowawayNode.connect(node.start(sqlMode) + properties)) {
+        Connection connection = ThrowawayNode.connect(node.start(sqlMode) + "&autosave=always")) {
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));

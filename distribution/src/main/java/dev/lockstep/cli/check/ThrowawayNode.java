@@ -39,13 +39,12 @@ final class ThrowawayNode implements AutoCloseable {
     if (discarded) {
       throw new IOException("interrupted");
     }
-    node = LockstepNode.start(new NodeConfig("check", "n1", List.of(member()), directory.path()));
-    return "jdbc:lockstep://%s:%s/%s?loginTimeout=300s%s"
-        .formatted(
-            HOST,
-            node.clientPort(),
-            NodeConfig.DEFAULT_DATABASE,
-            mode == SqlModeFlag.STANDARD ? "&sqlMode=standard" : "");
+    node =
+        LockstepNode.start(
+            new NodeConfig("check", "n1", List.of(member()), directory.path())
+                .withStandardMode(mode == SqlModeFlag.STANDARD));
+    return "jdbc:lockstep://%s:%s/%s?loginTimeout=300s"
+        .formatted(HOST, node.clientPort(), NodeConfig.DEFAULT_DATABASE);
   }
 
   /**

@@ -77,8 +77,8 @@ final class DevCluster implements AutoCloseable {
    * Starts all nodes, and does not wait for a leader.
    *
    * @param data null for a temporary directory
-   * @param standardMode whether to switch a database without tables to the standard SQL mode
-   * @param collation the default that it gets with that switch
+   * @param standardMode whether a new database gets the standard SQL mode
+   * @param collation the default of a new database
    */
   synchronized void start(
       List<Member> members,

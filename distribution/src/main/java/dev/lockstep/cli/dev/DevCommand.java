@@ -1,5 +1,6 @@
 package dev.lockstep.cli.dev;
 
+import dev.lockstep.cli.login.SessionZone;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.start.SqlModeFlag;
 import dev.lockstep.server.node.NodeConfig;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -141,7 +143,7 @@ public final class DevCommand implements Callable<Integer> {
     cluster.start(
         members,
         data,
-        stored.isEmpty() && sqlMode == SqlModeFlag.STANDARD,
+        sqlMode == SqlModeFlag.STANDARD,
         stored.isEmpty() ? collation : NodeConfig.DEFAULT_COLLATION,
         WebOptions.loopback(webPort).withZonedTimestamps(zonedTimestamps));
     greet(cluster, members, prepareDatabase(cluster));
@@ -156,7 +158,8 @@ public final class DevCommand implements Callable<Integer> {
   private boolean prepareDatabase(DevCluster cluster) throws SQLException, IOException {
     try (Connection connection =
         DriverManager.getConnection(
-            cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s")) {
+            cluster.jdbcUrl() + "?loginTimeout=300s&failoverTimeout=300s",
+            SessionZone.utc(new Properties()))) {
       SqlModeFlag mode =
           SqlModeFlag.valueOf(connection.getClientInfo("sqlMode").toUpperCase(Locale.ROOT));
       requireUnchanged("--sql-mode", sqlMode, mode);
@@ -183,16 +186,12 @@ public final class DevCommand implements Callable<Integer> {
     NodeConfig.Member first = members.get(0);
     String address =
         first.clientPort() == DevCluster.DEFAULT_PORT ? "" : " " + DevCluster.address(first);
-    SqlModeFlag mode = cluster.sqlMode();
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
         "Lockstep runs with %s.%n%n", members.size() == 1 ? "one node" : members.size() + " nodes");
     out.println("  Console   " + cluster.console());
-    out.println(
-        "  JDBC URL  "
-            + cluster.jdbcUrl()
-            + (mode == SqlModeFlag.STANDARD ? "?dialect=postgresql15" : ""));
-    out.println("  SQL mode  " + mode);
+    out.println("  JDBC URL  " + cluster.jdbcUrl());
+    out.println("  SQL mode  " + cluster.sqlMode());
     out.println(
         "  Data      "
             + (data == null ? "deleted at the end; --data DIR keeps it" : data.toAbsolutePath()));

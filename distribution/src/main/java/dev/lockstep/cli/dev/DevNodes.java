@@ -67,7 +67,7 @@ final class DevNodes implements NodeControl, AutoCloseable {
     }
   }
 
-  /** Whether any running node has applied the switch to the standard SQL mode. */
+  /** Whether any running node reports the standard SQL mode. */
   synchronized boolean hasStandardMode() {
     return running.values().stream()
         .anyMatch(node -> "standard".equals(node.status().values().get("setting.sqlMode")));

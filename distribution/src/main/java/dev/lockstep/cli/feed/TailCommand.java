@@ -2,6 +2,7 @@ package dev.lockstep.cli.feed;
 
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
+import dev.lockstep.cli.login.SessionZone;
 import dev.lockstep.cli.shell.ValueTexts;
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
@@ -126,7 +127,7 @@ final class TailCommand implements Callable<Integer> {
   }
 
   private Connection connect() throws SQLException, IOException {
-    Properties properties = login.properties();
+    Properties properties = SessionZone.utc(login.properties());
     return DriverManager.getConnection(
         DatabaseUrl.resolve(url, database, properties, spec.commandLine().getErr()), properties);
   }

@@ -40,7 +40,7 @@ record ClusterDirectory(Path path, Instant now, Duration lifetime) {
       // Keep the secrets out of any repository that this directory is in.
       out.write(".gitignore", "*\n");
       Credentials credentials = Credentials.create(shared.cluster(), now);
-      credentials.writeForOperator(out, path, shared.isStandardMode());
+      credentials.writeForOperator(out, path);
       for (NodeDirectory directory : created) {
         Path target = out.resolve(directory.path().getFileName().toString());
         try (StagedDirectory nodeOut = new StagedDirectory(target)) {

@@ -21,7 +21,7 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
   /** The administrator's login options, which any command reads from the argument {@code @FILE}. */
   static final String ADMIN_LOGIN = "admin";
 
-  /** The same login for {@code lockstep sql}, with the dialect that applications use. */
+  /** A copy of that file, which scripts may name for {@code lockstep sql}. */
   static final String ADMIN_SQL = "admin-sql";
 
   static final Set<String> FILES =
@@ -74,7 +74,7 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
    *
    * @param directory where the files will be after the commit
    */
-  void writeForOperator(StagedDirectory out, Path directory, boolean isStandardMode)
+  void writeForOperator(StagedDirectory out, Path directory)
       throws IOException, GeneralSecurityException {
     writeForNode(out);
     out.writeSecret(AUTHORITY_KEY, Pem.of(authority.key()));
@@ -88,7 +88,7 @@ record Credentials(CertificateAuthority authority, Secret adminPassword) {
             .formatted(
                 quoted(directory.resolve(ADMIN_PASSWORD)), quoted(directory.resolve(AUTHORITY)));
     out.write(ADMIN_LOGIN, login);
-    out.write(ADMIN_SQL, login + (isStandardMode ? "--dialect postgresql15\n" : ""));
+    out.write(ADMIN_SQL, login);
   }
 
   /** Quotes a path for an argument file of picocli. */

@@ -34,9 +34,7 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
     }
     printStatus(first);
     out.printf("%nCreate the users app and migrations:%n");
-    out.printf(
-        "  lockstep sql %s -f %s%n",
-        withOptions(first, Credentials.ADMIN_SQL), quoted(file(Credentials.USERS)));
+    out.printf("  lockstep sql %s -f %s%n", asAdmin(first), quoted(file(Credentials.USERS)));
     out.printf(
         "%nConnect with %s or %s:%n",
         file(Credentials.APP_PASSWORD), file(Credentials.MIGRATIONS_PASSWORD));
@@ -118,21 +116,18 @@ record NextSteps(ClusterDirectory cluster, PrintWriter out) {
 
   private String url(SharedSettings shared, List<Member> nodes) {
     String authority = URLEncoder.encode(file(Credentials.AUTHORITY).toString(), UTF_8);
-    return "jdbc:lockstep://%s/%s?%ssslrootcert=%s"
+    return "jdbc:lockstep://%s/%s?sslrootcert=%s"
         .formatted(
             Hosts.clientAddresses(nodes),
             shared.database(),
-            shared.isStandardMode() ? "dialect=postgresql15&" : "",
             authority.replace("%2F", "/").replace("+", "%20"));
   }
 
+  /** Returns a node's address, and the argument that reads the administrator's login. */
   private String asAdmin(Member node) {
-    return withOptions(node, Credentials.ADMIN_LOGIN);
-  }
-
-  /** Returns a node's address, and the argument that reads options from a file. */
-  private String withOptions(Member node, String fileName) {
-    return quoted(Hosts.clientAddresses(List.of(node))) + " @" + quoted(file(fileName));
+    return quoted(Hosts.clientAddresses(List.of(node)))
+        + " @"
+        + quoted(file(Credentials.ADMIN_LOGIN));
   }
 
   private Path file(String name) {

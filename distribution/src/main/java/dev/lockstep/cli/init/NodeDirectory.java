@@ -26,8 +26,7 @@ record NodeDirectory(Path path, Member node) {
       # 'lockstep settings' describes all settings.
       cluster = %s
       database = %s
-      sql-mode = %s
-      collation = %s
+      %scollation = %s
       node = %s
       address = %s
       # A node without data waits for these nodes, and joins them. No setting founds a cluster.
@@ -81,7 +80,7 @@ record NodeDirectory(Path path, Member node) {
     return SETTINGS_TEMPLATE.formatted(
         shared.cluster(),
         shared.database(),
-        shared.sqlMode(),
+        shared.sqlMode().isEmpty() ? "" : "sql-mode = " + shared.sqlMode() + "\n",
         shared.collation(),
         node.id(),
         address(node),

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /**
  * The settings that all nodes of a cluster have in common.
  *
+ * @param sqlMode empty if the nodes name none, so that only their database knows it
  * @param archive the directory or URL of the continuous archive; empty for none
  */
 record SharedSettings(
@@ -27,13 +28,9 @@ record SharedSettings(
     return new SharedSettings(
         node.value("--cluster").orElse(""),
         node.value("--database").orElse(NodeConfig.DEFAULT_DATABASE),
-        node.value("--sql-mode").orElse(SqlModeFlag.SQLITE.toString()),
+        node.value("--sql-mode").orElse(""),
         node.value("--collation").orElse(NodeConfig.DEFAULT_COLLATION),
         node.value("--archive").orElse(""));
-  }
-
-  boolean isStandardMode() {
-    return sqlMode.equalsIgnoreCase(SqlModeFlag.STANDARD.toString());
   }
 
   boolean archivesToDirectory() {
@@ -44,7 +41,7 @@ record SharedSettings(
   void check(Member node) {
     NodeConfig.checkName("database", database);
     NodeConfig.checkName("cluster", cluster);
-    NodeConfig.checkCollation(collation, isStandardMode());
+    NodeConfig.checkCollation(collation, !sqlMode.equalsIgnoreCase(SqlModeFlag.SQLITE.toString()));
     if (StoreLocation.isUrl(archive)) {
       StoreLocation.parse(archive);
     } else if (archivesToDirectory()) {

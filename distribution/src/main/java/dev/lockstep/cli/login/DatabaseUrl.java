@@ -59,7 +59,8 @@ public final class DatabaseUrl {
   /** Asks the guessed database for the name of the first, since it may be a further one. */
   private static String firstDatabase(
       String given, String guess, Properties properties, PrintWriter err) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(of(given, guess), properties)) {
+    try (Connection connection =
+        DriverManager.getConnection(of(given, guess), SessionZone.utc(properties))) {
       if (!hasOtherDatabases(connection)) {
         return guess;
       }
@@ -78,7 +79,7 @@ public final class DatabaseUrl {
     }
   }
 
-  /** Whether the cluster has several databases. Older nodes answer this too. */
+  /** Whether the cluster has several databases. */
   public static boolean hasOtherDatabases(Connection connection) throws SQLException {
     try (ResultSet catalogs = connection.getMetaData().getCatalogs()) {
       int count = 0;

@@ -14,7 +14,7 @@ enum CellReader {
   /** Like {@link #STORED}, but keeps booleans, and numbers in date columns. */
   STORED_TYPED,
 
-  /** Gives the texts that psql shows. Needs a connection with the dialect. */
+  /** Gives the texts that psql shows. Needs the standard mode. */
   PSQL,
 
   /** Like {@link #PSQL}, but keeps booleans. */
@@ -22,8 +22,8 @@ enum CellReader {
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
 
-  static CellReader of(boolean printsAsPsql, RowPrinter printer) {
-    if (printsAsPsql) {
+  static CellReader of(boolean isStandardMode, RowPrinter printer) {
+    if (isStandardMode) {
       return printer.isTyped() ? PSQL_TYPED : PSQL;
     }
     return printer.isTyped() ? STORED_TYPED : STORED;

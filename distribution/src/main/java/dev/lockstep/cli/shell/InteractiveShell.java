@@ -25,11 +25,10 @@ final class InteractiveShell {
   private InteractiveShell() {}
 
   /** Reads and runs statements until the user quits. */
-  static void run(String url, Properties properties, ShellDialect dialect, OutputFormat format)
+  static void run(String url, Properties properties, OutputFormat format)
       throws SQLException, IOException {
     try (Terminal terminal = TerminalBuilder.builder().system(true).build();
-        Shell shell =
-            new Shell(url, properties, dialect, terminal.writer(), format, terminal.writer());
+        Shell shell = new Shell(url, properties, terminal.writer(), format, terminal.writer());
         NameCompleter names = new NameCompleter(shell::connectToAny)) {
       shell.printWarningsTo(new PrintWriter(System.err, true, terminal.encoding()));
       shell.onSwitch(names::forget);

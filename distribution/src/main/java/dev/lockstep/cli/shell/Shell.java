@@ -1,6 +1,7 @@
 package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.login.DatabaseUrl;
+import dev.lockstep.cli.login.SessionZone;
 import dev.lockstep.importer.Importer;
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.api.Progress;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * A shell session: a connection and the user's settings. Not thread-safe, except for {@link
@@ -35,17 +37,22 @@ final class Shell implements AutoCloseable {
   /** The delay before telling the user that connecting is slow; longer than an election takes. */
   static final int NOTICE_SECONDS = 3;
 
+  private static final Pattern SWITCH_OF_MODE =
+      Pattern.compile("(?is)ALTER\\s+DATABASE\\s.*\\bsql_mode\\b");
+
   private final Properties properties;
-  private final ShellDialect dialect;
   private final PrintWriter out;
   private final PrintWriter terminal;
   private final Commands commands = new Commands(this);
   private String url;
   private Runnable switchListener = () -> {};
-  private ShellDialect.Session session;
+  private Connection connection;
   private OutputFormat format;
   private PrintWriter warnings = new PrintWriter(Writer.nullWriter());
   private boolean timing;
+
+  /** Whether a statement has switched the SQL mode, which ends every connection. */
+  private boolean hasSwitchedMode;
 
   /** The running statement, for {@link #cancel}; null if there is none. */
   private volatile Statement running;
@@ -71,25 +78,19 @@ final class Shell implements AutoCloseable {
    * @param terminal receives progress bars; null if the shell is not interactive
    */
   Shell(
-      String url,
-      Properties properties,
-      ShellDialect dialect,
-      PrintWriter out,
-      OutputFormat format,
-      PrintWriter terminal)
+      String url, Properties properties, PrintWriter out, OutputFormat format, PrintWriter terminal)
       throws SQLException {
     this.url = url;
     this.properties = properties;
-    this.dialect = dialect;
     this.out = out;
     this.format = format;
     this.terminal = terminal;
-    this.session = connect();
+    this.connection = connect();
   }
 
-  private ShellDialect.Session connect() throws SQLException {
+  private Connection connect() throws SQLException {
     try (WaitNotice notice = new WaitNotice(System.err, NOTICE_SECONDS, TimeUnit.SECONDS)) {
-      return dialect.connect(url, properties);
+      return DriverManager.getConnection(url, properties);
     }
   }
 
@@ -102,18 +103,22 @@ final class Shell implements AutoCloseable {
   }
 
   Connection connection() {
-    return session.connection();
+    return connection;
   }
 
-  /** Returns the database's name, and the session's time zone if it has the dialect. */
+  private boolean isStandardMode() throws SQLException {
+    return connection.unwrap(RawConnection.class).isStandardMode();
+  }
+
+  /** Returns the database's name, and the session's time zone or else the SQL mode. */
   String describeSession() throws SQLException {
-    if (!session.printsAsPsql()) {
-      return database();
+    if (!isStandardMode()) {
+      return database() + ", which is in SQLite's mode";
     }
     try (Statement statement = connection().createStatement();
         ResultSet zone = statement.executeQuery("SHOW TimeZone")) {
       zone.next();
-      return database() + " with PostgreSQL's dialect, in the time zone " + zone.getString(1);
+      return database() + " in the time zone " + zone.getString(1);
     }
   }
 
@@ -130,10 +135,14 @@ final class Shell implements AutoCloseable {
     if (inTransaction()) {
       throw new CommandException("a transaction is open: COMMIT or ROLLBACK first");
     }
-    String otherUrl = DatabaseUrl.withDatabase(url, database);
+    replaceConnection(DatabaseUrl.withDatabase(url, database));
+  }
+
+  private void replaceConnection(String otherUrl) throws SQLException {
     Connection former = connection();
-    session = dialect.connect(otherUrl, properties);
+    connection = DriverManager.getConnection(otherUrl, properties);
     url = otherUrl;
+    hasSwitchedMode = false;
     switchListener.run();
     former.close();
   }
@@ -143,7 +152,7 @@ final class Shell implements AutoCloseable {
    * it.
    */
   Connection connectToAny() throws SQLException {
-    Properties reading = dialect.keepingMode(url, properties);
+    Properties reading = SessionZone.utc(properties);
     reading.setProperty("targetServerType", "any");
     reading.setProperty("readConsistency", "local");
     reading.setProperty("readOnly", "true");
@@ -182,6 +191,9 @@ final class Shell implements AutoCloseable {
 
   /** Runs a statement or backslash command and prints its result. */
   void run(ScriptReader.Item item) throws SQLException, CommandException {
+    if (hasSwitchedMode && !inTransaction()) {
+      replaceConnection(url);
+    }
     if (item.isCommand()) {
       commands.run(item.text());
     } else {
@@ -197,6 +209,7 @@ final class Shell implements AutoCloseable {
       statement.setEscapeProcessing(false);
       begin(statement);
       boolean hasRows = statement.execute(sql);
+      hasSwitchedMode |= !isStandardMode() && SWITCH_OF_MODE.matcher(sql).lookingAt();
       printWarnings(statement);
       if (hasRows) {
         print(statement.getResultSet());
@@ -305,7 +318,7 @@ final class Shell implements AutoCloseable {
       names.add(columns.getColumnLabel(i + 1));
       types[i] = columns.getColumnType(i + 1);
     }
-    CellReader cells = CellReader.of(session.printsAsPsql(), printer);
+    CellReader cells = CellReader.of(isStandardMode(), printer);
     printer.columns(names);
     long count = 0;
     while (rows.next()) {
@@ -368,7 +381,7 @@ final class Shell implements AutoCloseable {
     if (!connection().isClosed()) {
       return false;
     }
-    session = connect();
+    connection = connect();
     return true;
   }
 

@@ -2,6 +2,8 @@ package dev.lockstep.cli.shell;
 
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
+import dev.lockstep.cli.login.SessionZone;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -45,13 +49,16 @@ import picocli.CommandLine.Spec;
       "  lockstep sql db1:7400,db2:7400,db3:7400/shop",
       "  lockstep sql db1:7400/shop -c 'SELECT count(*) FROM orders'",
       "  lockstep sql db1:7400/shop --format csv -c 'SELECT * FROM orders' > orders.csv",
-      "  lockstep sql db1:7400/shop --dialect postgresql15 -f schema.sql -f data.sql",
+      "  lockstep sql db1:7400/shop -f schema.sql -f data.sql",
       "  echo 'SELECT 1;' | lockstep sql db1:7400/shop"
     })
 public final class SqlCommand implements Callable<Integer> {
   private static final int OK = 0;
   private static final int FAILED = 1;
   private static final int NO_CONNECTION = 3;
+
+  /** The step that the driver names when it refuses a zone because the timestamps are in UTC. */
+  private static final String LOCAL_TIMESTAMPS = "timestamps = local";
 
   @Spec private CommandSpec spec;
 
@@ -98,36 +105,35 @@ public final class SqlCommand implements Callable<Integer> {
   private String database;
 
   @Option(
-      names = "--dialect",
+      names = "--time-zone",
       paramLabel = "NAME",
       description =
-          "postgresql15: PostgreSQL's dialect in the local time zone, with values as psql prints"
-              + " them. lockstep: no dialect. Default: that of the URL; else postgresql15 at the"
-              + " prompt of a database in the standard mode; else lockstep.")
-  private ShellDialect.Flag dialectFlag;
+          "Time zone of the session, such as UTC or Europe/Berlin. Default: the local one.")
+  private String timeZone;
+
+  /** The driver's property of that name. */
+  @Option(names = "--dialect", hidden = true)
+  private String dialect;
 
   @Mixin private LoginFlags login;
 
   @Override
   public Integer call() {
+    if (timeZone != null && !ZoneId.getAvailableZoneIds().contains(timeZone)) {
+      throw new ParameterException(
+          spec.commandLine(), "--time-zone takes a name such as UTC or Europe/Berlin");
+    }
     format = forSpreadsheets ? OutputFormat.SPREADSHEET : format;
     try {
-      Properties properties = login.properties();
-      boolean isPrompt = commands.isEmpty() && files.isEmpty() && isTyped();
-      ShellDialect dialect = ShellDialect.of(dialectFlag, url, isPrompt);
-      if (isPrompt) {
+      Properties properties = properties();
+      if (commands.isEmpty() && files.isEmpty() && isTyped()) {
         askForPassword(properties);
-        InteractiveShell.run(resolveUrl(dialect, properties), properties, dialect, format);
+        InteractiveShell.run(resolveUrl(properties), properties, format);
         return OK;
       }
       try (Shell shell =
           new Shell(
-              resolveUrl(dialect, properties),
-              properties,
-              dialect,
-              spec.commandLine().getOut(),
-              format,
-              null)) {
+              resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
         shell.printWarningsTo(spec.commandLine().getErr());
         return runAll(shell);
       }
@@ -138,10 +144,21 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private String resolveUrl(ShellDialect dialect, Properties properties) throws SQLException {
+  private Properties properties() throws IOException {
+    Properties properties = login.properties();
+    if (dialect != null) {
+      properties.setProperty("dialect", dialect);
+    }
+    if (!url.matches(".*[?&]sqlMode=.*")) {
+      // Otherwise a dialect would switch an empty database to the standard mode.
+      properties.setProperty("sqlMode", "any");
+    }
+    return timeZone == null ? properties : SessionZone.named(timeZone, properties);
+  }
+
+  private String resolveUrl(Properties properties) throws SQLException {
     try (WaitNotice notice = new WaitNotice(System.err, Shell.NOTICE_SECONDS, TimeUnit.SECONDS)) {
-      return DatabaseUrl.resolve(
-          url, database, dialect.keepingMode(url, properties), spec.commandLine().getErr());
+      return DatabaseUrl.resolve(url, database, properties, spec.commandLine().getErr());
     }
   }
 
@@ -218,14 +235,15 @@ public final class SqlCommand implements Callable<Integer> {
 
   private int failed(SQLException failure) {
     String state = String.valueOf(failure.getSQLState());
-    boolean lost = state.startsWith("08");
-    return failed(
-        failure.getMessage()
-            + " (SQLSTATE "
-            + state
-            + ")"
-            + (lost ? "; 'lockstep status HOST:PORT' shows the state of the nodes" : ""),
-        lost ? NO_CONNECTION : FAILED);
+    String message = failure.getMessage() + " (SQLSTATE " + state + ")";
+    if (state.startsWith("08")) {
+      return failed(
+          message + "; 'lockstep status HOST:PORT' shows the state of the nodes", NO_CONNECTION);
+    }
+    boolean needsUtc =
+        state.equals(SqlState.NOT_IN_PREREQUISITE_STATE.code())
+            && message.contains(LOCAL_TIMESTAMPS);
+    return failed(message + (needsUtc ? "; --time-zone UTC connects in UTC" : ""), FAILED);
   }
 
   private int failed(String message, int exitCode) {

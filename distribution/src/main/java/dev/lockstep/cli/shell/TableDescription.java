@@ -56,7 +56,7 @@ final class TableDescription {
     this.names = new TypedNames(shell.connection());
     this.table = names.relation(typed);
     QualifiedName name = QualifiedName.ofStored(table);
-    // Without the dialect, the metadata has one schema, and stored names.
+    // In SQLite's mode, the metadata does not know the schema public.
     try (ResultSet known =
         shell.connection().getMetaData().getSchemas(null, exactly(name.schema()))) {
       this.schemaPattern = known.next() ? exactly(name.schema()) : null;

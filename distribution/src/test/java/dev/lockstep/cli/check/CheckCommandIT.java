@@ -63,7 +63,7 @@ final class CheckCommandIT {
         """);
     write("V2__b.sql", "CREATE TABLE late (id INT); DROP TABLE gone");
 
-    assertThat(check("--dialect", "postgresql15")).isOne();
+    assertThat(check()).isOne();
     assertThat(output.toString())
         .contains(
             "V1__a.sql:1: an INSERT with the defaults of old will fail",
@@ -73,7 +73,7 @@ final class CheckCommandIT {
         .doesNotContain("early");
 
     write("V3__c.sql", "DROP PROCEDURE orphan, dynamic; ALTER TABLE old DROP tx");
-    assertThat(check("--dialect", "postgresql15")).as("%s", output).isZero();
+    assertThat(check()).as("%s", output).isZero();
   }
 
   @Test
@@ -81,7 +81,7 @@ final class CheckCommandIT {
     write("V1__a.sql", "CREATE TABLE item (id INT)");
     write("V2__b.sql", "-- For searches.\nCREATE INDEX CONCURRENTLY ON item (id);");
 
-    assertThat(check("--dialect", "postgresql15")).isZero();
+    assertThat(check()).isZero();
     assertThat(output.toString()).doesNotContain("CONCURRENTLY");
   }
 
@@ -94,19 +94,20 @@ final class CheckCommandIT {
   }
 
   @Test
-  void goesOnAfterAFailedStatementWithPostgresql15() throws IOException {
+  void goesOnAfterAFailedStatement() throws IOException {
     write("V1__a.sql", "CREATE TABLE a (id INT); SELEKT; INSERT INTO a VALUES (1)");
 
-    assertThat(check("--dialect", "postgresql15")).isOne();
+    assertThat(check()).isOne();
     assertThat(output.toString()).contains("42601").doesNotContain("25P02");
   }
 
   @Test
-  void judgesAsTheDialectDoesIfAsked() throws IOException {
+  void judgesAsPostgresqlDoesWithOrWithoutADialect() throws IOException {
     write("V1__a.sql", "CREATE TABLE sale (sold TIMESTAMPTZ); CREATE INDEX ON sale ((sold::date))");
 
-    assertThat(check()).as("%s", output).isZero();
-    assertThat(check("--dialect", "postgresql")).isOne();
+    assertThat(check()).isOne();
+    assertThat(output.toString()).contains("42P17");
+    assertThat(check("--dialect", "postgresql15")).isOne();
     assertThat(output.toString()).contains("42P17");
     assertThat(check("--dialect", "postgresql", "--sql-mode", "sqlite")).isEqualTo(2);
   }

@@ -29,7 +29,7 @@ final class CheckedRolesIT {
         new CommandLine(new CheckCommand())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setOut(new PrintWriter(output))
-            .execute("--dialect", "postgresql15", folder.toString());
+            .execute(folder.toString());
 
     assertThat(exitCode).as("%s", output).isZero();
   }

@@ -69,9 +69,9 @@ final class DevCommandIT {
     try (InputStream page = URI.create(printed(greeting, "Console")).toURL().openStream()) {
       assertThat(page).asString(StandardCharsets.UTF_8).contains("<title>Lockstep");
     }
-    String withoutMode =
-        printed(greeting, "JDBC URL").replace("dialect=postgresql15", "loginTimeout=300s");
-    try (Connection connection = DriverManager.getConnection(withoutMode)) {
+    String url = printed(greeting, "JDBC URL");
+    assertThat(url).doesNotContain("?");
+    try (Connection connection = DriverManager.getConnection(url + "?loginTimeout=300s")) {
       assertThat(connection.getClientInfo("sqlMode")).isEqualTo("standard");
     }
     assertThat(directory).isDirectoryContaining("glob:**/lockstep-dev*");

@@ -68,19 +68,26 @@ final class InitCommandIT {
         .contains("ReadWritePaths=/mnt/backup");
     assertThat(contents().values()).containsOnlyOnce(Files.readString(file("ca.key")));
     assertThat(printed)
-        .contains(
-            "jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?dialect=postgresql15&sslrootcert=")
+        .contains("jdbc:lockstep://db1:7400,db2:7400,db3:8400/club?sslrootcert=")
         .doesNotContain(Files.readString(file("admin-password")).strip());
   }
 
-  @ParameterizedTest
-  @CsvSource({"standard, true", "sqlite, false"})
-  void loginForTheShellAsksForTheDialectInTheStandardMode(String mode, boolean asks)
-      throws IOException {
-    assertThat(init(0, "db1 --sql-mode " + mode)).containsPattern("sql db1:7400 @\\S+admin-sql");
+  @Test
+  void shellNeedsOnlyTheLogin() throws IOException {
+    assertThat(init(0, "db1")).containsPattern("sql db1:7400 @\\S+admin -f");
 
-    assertThat(Files.readString(file("admin-sql")))
-        .isEqualTo(Files.readString(file("admin")) + (asks ? "--dialect postgresql15\n" : ""));
+    assertThat(file("admin-sql")).hasSameTextualContentAs(file("admin"));
+  }
+
+  @Test
+  void addedNodeNamesNoModeIfTheOthersDoNot() throws IOException {
+    init(0, "db1 --collation und-x-icu");
+    Path settings = file("db1/lockstep.properties");
+    Files.writeString(settings, Files.readString(settings).replace("sql-mode = standard", ""));
+
+    init(0, "--add db2");
+
+    assertThat(settings("db2")).noneMatch(line -> line.contains("sql-mode"));
   }
 
   @Test

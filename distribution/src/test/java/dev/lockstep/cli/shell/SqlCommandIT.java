@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lockstep sql} as scripts use it, on three nodes. */
 final class SqlCommandIT {
@@ -40,11 +38,22 @@ final class SqlCommandIT {
 
   @TempDir private static Path directory;
   private static LocalCluster cluster;
+  private static String sqliteUrl;
 
   @BeforeAll
   static void start() throws Exception {
     cluster = LocalCluster.start(directory.resolve("nodes"), 3);
     cluster.awaitLeader(PATIENCE);
+    sqliteUrl = createInSqliteMode("lite");
+  }
+
+  private static String createInSqliteMode(String name) {
+    assertThat(sql("-c", "CREATE DATABASE " + name + " sql_mode = sqlite").err()).isEmpty();
+    return urlOf(name);
+  }
+
+  private static String urlOf(String database) {
+    return cluster.jdbcUrl().replaceFirst("[^/]*$", database);
   }
 
   @AfterAll
@@ -65,7 +74,7 @@ final class SqlCommandIT {
 
   @Test
   void warningsGoToStandardError() {
-    assertThat(sql("-c", "CREATE TABLE warned (id SERIAL PRIMARY KEY)").err())
+    assertThat(inSqliteMode("-c", "CREATE TABLE warned (id SERIAL PRIMARY KEY)").err())
         .startsWith("warning: ")
         .contains("standard");
   }
@@ -110,13 +119,13 @@ final class SqlCommandIT {
 
   @Test
   void jsonTellsBooleansAndNumbersFromTexts() {
-    sql(
+    inSqliteMode(
         "-c",
         "CREATE TABLE typed (paid BOOLEAN, at TIMESTAMP, day DATE, note TEXT);"
             + " INSERT INTO typed VALUES (0, 1767225600, '2026-01-01', '7'), (1, 2460000.5, NULL,"
             + " 'x'), (2, 'soon', '', NULL)");
 
-    assertThat(sql("--format", "json", "-c", "SELECT * FROM typed").out())
+    assertThat(inSqliteMode("--format", "json", "-c", "SELECT * FROM typed").out())
         .isEqualTo(
             lines(
                 "[{\"paid\":false,\"at\":1767225600,\"day\":\"2026-01-01\",\"note\":\"7\"},",
@@ -128,7 +137,6 @@ final class SqlCommandIT {
   @Tag("slow")
   void lostLeaderIsASlowStatement() throws Exception {
     int rows = 2_000;
-    // A node's first table gets a warning about the SQL mode.
     assertThat(sql("-c", "CREATE TABLE orders (id INTEGER PRIMARY KEY)").exitCode()).isZero();
     StringBuilder script = new StringBuilder();
     for (int i = 1; i <= rows; i++) {
@@ -159,18 +167,18 @@ final class SqlCommandIT {
   }
 
   @Test
-  void rowsGoOutAndInAgain() throws IOException {
+  void rowsGoOutAndInAgainInSqliteMode() throws IOException {
     Path file = directory.resolve("kept.csv");
-    sql(
+    inSqliteMode(
         "-c",
         "CREATE TABLE kept (id INTEGER PRIMARY KEY, name TEXT, price REAL, picture BLOB);"
             + "INSERT INTO kept VALUES (1, 'a,\"b\"', 1.5, x'00ff'), (2, '', 1e999, NULL),"
             + " (3, NULL, -2, x'')");
     String content = "SELECT id, quote(name), quote(price), quote(picture) FROM kept";
-    Run before = sql("-c", content);
+    Run before = inSqliteMode("-c", content);
 
     Run run =
-        sql(
+        inSqliteMode(
             "-c",
             "\\export "
                 + file
@@ -180,12 +188,11 @@ final class SqlCommandIT {
 
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).contains("3 rows written to", "3 rows were imported into kept");
-    assertThat(sql("-c", content)).isEqualTo(before);
+    assertThat(inSqliteMode("-c", content)).isEqualTo(before);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"postgresql", "postgresql15"})
-  void rowsGoOutAndInAgainInASessionWithATimeZone(String dialect) throws Exception {
+  @Test
+  void rowsGoOutAndInAgainInASessionWithATimeZone() throws Exception {
     String script =
         """
         SET TIME ZONE 'Asia/Tokyo';
@@ -199,46 +206,59 @@ final class SqlCommandIT {
         SELECT 'equal: ' || count(*) AS n FROM a NATURAL JOIN b;
         """
             .formatted(directory.resolve("zoned.csv"));
-    try (LocalCluster node = LocalCluster.start(directory.resolve(dialect), 1)) {
-      Run run = run("sql", node.jdbcUrl() + "?sqlMode=standard&dialect=" + dialect, "-c", script);
 
-      assertThat(run.err()).isEmpty();
-      assertThat(run.out()).contains("equal: 1");
-      try (NameCompleter names =
-          new NameCompleter(
-              () -> DriverManager.getConnection(node.jdbcUrl() + "?dialect=" + dialect))) {
-        names.complete(null, new StatementParser().parse("SELECT ", 7, null), new ArrayList<>());
-        assertThat(names.tables()).containsExactly("a", "b");
-      }
-    }
+    Run run = sql("-c", script);
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out()).contains("equal: 1");
   }
 
   @Test
-  void dialectIsForThePromptAndForScriptsThatAskAndNeverSwitchesTheMode() throws Exception {
+  void promptAndScriptsFollowTheModeAndOnlyAStatementSwitchesIt() throws Exception {
     String query =
         "SELECT 1 < 2 AS ok, 0.00000005::numeric(12,10) AS tiny, '\\x00ff'::bytea AS raw, count(*)";
     String asPsql = lines("ok,tiny,raw,count", "t,0.0000000500,\\x00ff,1");
-    try (LocalCluster node = LocalCluster.start(directory.resolve("dialect"), 1)) {
-      String url = node.jdbcUrl();
-      String unnamed = url.split("/")[2];
-      assertThat(typed(url, "SELECT count(*)")).isEqualTo(lines("count(*)", "1"));
-      assertThat(run("sql", url, "--dialect", "postgresql15", "-c", "SELECT 1").err())
-          .contains("SQLite's mode", "55000");
-      assertThat(run("sql", unnamed + "?dialect=postgresql15", "-c", "SELECT 1").err())
-          .contains("SQLite's mode", "55000");
+    String url = createInSqliteMode("switched");
+    assertThat(typed(url, "SELECT count(*)")).isEqualTo(lines("count(*)", "1"));
+    assertThat(run("sql", url, "--dialect", "postgresql15", "-c", "SELECT 1").err())
+        .contains("SQLite's", "55000");
+    assertThat(run("sql", url + "?dialect=postgresql15", "-c", "SELECT 1").err())
+        .contains("SQLite's", "55000");
 
-      run("sql", url, "-c", "ALTER DATABASE SET sql_mode = standard");
+    assertThat(csv(url, "ALTER DATABASE SET sql_mode = standard; " + query)).isEqualTo(asPsql);
 
-      assertThat(typed(url, query)).isEqualTo(asPsql);
-      assertThat(typed(url + "?dialect=lockstep", query)).contains("count(*)");
-      assertThat(csv(url + "?dialect=postgresql15", query)).isEqualTo(asPsql);
-      assertThat(csv(url, query)).isEqualTo(lines("ok,tiny,raw,count(*)", "1,5.00E-8,00ff,1"));
-      assertThat(csv(url + "?dialect=postgresql", query))
-          .isEqualTo(lines("ok,tiny,raw,count", "true,5.00E-8,00ff,1"));
-      assertThat(run("sql", url, "--dialect=postgresql15", "--format=json", "-c", query).out())
-          .isEqualTo(
-              lines("[{\"ok\":true,\"tiny\":0.0000000500,\"raw\":\"\\\\x00ff\",\"count\":1}]"));
+    assertThat(typed(url, query)).isEqualTo(asPsql);
+    for (String dialect : List.of("lockstep", "postgresql", "postgresql15")) {
+      assertThat(csv(url + "?dialect=" + dialect, query)).isEqualTo(asPsql);
     }
+    assertThat(run("sql", url, "--dialect=postgresql15", "--format=json", "-c", query).out())
+        .isEqualTo(
+            lines("[{\"ok\":true,\"tiny\":0.0000000500,\"raw\":\"\\\\x00ff\",\"count\":1}]"));
+  }
+
+  @Test
+  void olderTimestampsNeedUtcUntilTheyAreConfirmed() {
+    String url = createInSqliteMode("older");
+    run(
+        "sql",
+        url,
+        "-c",
+        "CREATE TABLE sale (sold TIMESTAMP); ALTER DATABASE SET sql_mode = standard");
+    String inTokyo = url + "?options=-c%20TimeZone=Asia/Tokyo";
+
+    Run refused = run("sql", inTokyo, "-c", "SELECT 1");
+    assertThat(refused.err()).contains("55000", "timestamps = local", "--time-zone UTC");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(run("sql", inTokyo, "--dialect=postgresql15", "-c", "SHOW TimeZone").out())
+        .contains("Asia/Tokyo");
+
+    assertThat(
+            run("sql", inTokyo, "--time-zone=UTC", "-c", "ALTER DATABASE SET timestamps = local")
+                .err())
+        .isEmpty();
+
+    assertThat(csv(inTokyo, "SHOW TimeZone")).contains("Asia/Tokyo");
+    assertThat(run("sql", url, "--time-zone=+02", "-c", "SELECT 1").exitCode()).isEqualTo(2);
   }
 
   private static String csv(String url, String query) {
@@ -456,7 +476,7 @@ final class SqlCommandIT {
 
   private static Shell prompt(String url, PrintWriter out, OutputFormat format)
       throws SQLException {
-    return new Shell(url, new Properties(), ShellDialect.of(null, url, true), out, format, null);
+    return new Shell(url, new Properties(), out, format, null);
   }
 
   @Test
@@ -466,8 +486,8 @@ final class SqlCommandIT {
 
   @Test
   void commandsAndCompletionKnowSchemas() throws Exception {
-    sql("-c", "CREATE DATABASE tenants sql_mode = standard");
-    String url = cluster.jdbcUrl().replaceFirst("[^/]*$", "tenants?dialect=postgresql15");
+    sql("-c", "CREATE DATABASE tenants");
+    String url = urlOf("tenants");
     Run run =
         run(
             "sql",
@@ -521,7 +541,15 @@ final class SqlCommandIT {
   }
 
   private static Run sql(String... args) {
-    List<String> all = new ArrayList<>(List.of("sql", cluster.jdbcUrl()));
+    return sqlAt(cluster.jdbcUrl(), args);
+  }
+
+  private static Run inSqliteMode(String... args) {
+    return sqlAt(sqliteUrl, args);
+  }
+
+  private static Run sqlAt(String url, String... args) {
+    List<String> all = new ArrayList<>(List.of("sql", url));
     all.addAll(List.of(args));
     return run(all.toArray(String[]::new));
   }
