@@ -4,7 +4,7 @@
     xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://www.liquibase.org/xml/ns/dbchangelog
         http://www.liquibase.org/xml/ns/dbchangelog/dbchangelog-4.33.xsd">
-  <changeSet id="tables" author="ann" dbms="sqlite">
+  <changeSet id="tables" author="ann" dbms="postgresql">
     <createTable tableName="customer">
       <column name="id" type="integer" autoIncrement="true">
         <constraints primaryKey="true" nullable="false"/>

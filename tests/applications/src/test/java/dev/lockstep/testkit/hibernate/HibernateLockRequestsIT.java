@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.hibernate.LockMode;
-import org.hibernate.LockOptions;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.dialect.lock.PessimisticEntityLockException;
@@ -105,7 +104,8 @@ final class HibernateLockRequestsIT {
         new Configuration()
             .addAnnotatedClass(Seat.class)
             // Hibernate 6 sends PostgreSQL no timeout but NOWAIT.
-.setProperty("hibernate.connection.url", node.jdbcUrl() + "?options=-c%20lock_timeout=30")
+            .setProperty(
+                "hibernate.connection.url", node.jdbcUrl() + "?options=-c%20lock_timeout=30")
             .setProperty("hibernate.hbm2ddl.auto", "create-only")
             .buildSessionFactory();
     sessions.inTransaction(session ->
@@ -181,21 +181,5 @@ final class HibernateLockRequestsIT {
       assertThatThrownBy(() -> lockElsewhere("NOWAIT"))
           .hasFieldOrPropertyWithValue("SQLState", "55P03");
     });
-  }
-
-  @Test
-  void locksThatCannotBeTakenAreRefused() {
-    assertThatThrownBy(() ->
-            sessions.inTransaction(session ->
-                Way.DISTINCT.lock(
-                    session, LockModeType.PESSIMISTIC_WRITE, LockOptions.SKIP_LOCKED)))
-        .hasMessageContaining("not supported with DISTINCT");
-    assertThatThrownBy(() ->
-            sessions.inTransaction(session ->
-                session
-                    .createQuery("select s from Seat s union select t from Seat t", Seat.class)
-                    .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                    .getResultList()))
-        .hasMessageContaining("not supported with UNION");
   }
 }

@@ -66,8 +66,9 @@ final class HibernateZonesIT extends HibernateOnNodes {
             .containsExactly((long) id);
         assertThat(
                 session
-                    .createNativeQuery("SELECT id FROM Appointment WHERE at = :at", Long.class)
-                    .setParameter("at", moment)
+                    .createNativeQuery(
+                        "SELECT id FROM Appointment WHERE at = CAST(:at AS timestamp)", Long.class)
+                    .setParameter("at", moment.toString())
                     .getResultList())
             .containsExactly((long) id);
       });

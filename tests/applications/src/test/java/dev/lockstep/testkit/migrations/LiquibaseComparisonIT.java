@@ -12,7 +12,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.TimeZone;
-import java.util.stream.Stream;
 import liquibase.CatalogAndSchema;
 import liquibase.Liquibase;
 import liquibase.Scope;
@@ -80,7 +79,7 @@ final class LiquibaseComparisonIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.lockstep.testkit.migrations.ChangeCase#all")
-  void givesTheRowsOfPostgresOrAClearRefusal(ChangeCase change) throws Exception {
+  void givesTheRowsOfPostgresOrFailsLikeIt(ChangeCase change) throws Exception {
     Files.writeString(directory.resolve("case.yaml"), change.changeLog());
     Files.write(directory.resolve("rows.csv"), change.values("file"));
     Outcome expected = run(change, postgres.jdbcUrl());
@@ -88,8 +87,7 @@ final class LiquibaseComparisonIT {
         .as("%s fails on PostgreSQL: %s", change, expected.error())
         .isEqualTo(!change.values("fails").isEmpty());
 
-    List<String> errors =
-        Stream.concat(change.values("fails").stream(), change.values("refused").stream()).toList();
+    List<String> errors = change.values("fails");
     Outcome actual = run(change, node.jdbcUrl());
     if (errors.isEmpty()) {
       assertThat(actual.error()).as("%s", change).isNull();

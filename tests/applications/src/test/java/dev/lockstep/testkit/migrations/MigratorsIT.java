@@ -110,6 +110,9 @@ final class MigratorsIT {
   @Test
   void liquibaseAppliesEachChangeSetOnce() throws Exception {
     Path directory = Files.createDirectory(this.directory.resolve("changes"));
+    // Liquibase creates its own tables before it takes the lock, so a first run must be alone.
+    Files.writeString(directory.resolve("changes.xml"), CHANGE_LOG + "</databaseChangeLog>");
+    UpdateProgram.main(new String[] {cluster.jdbcUrl(), directory.toString()});
     StringBuilder changes = new StringBuilder(CHANGE_LOG);
     for (int table = 1; table <= TABLES; table++) {
       String file = "table" + table + ".sql";
