@@ -6,8 +6,6 @@ import static java.util.stream.Collectors.toList;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -41,7 +39,8 @@ final class ResourceLevels {
     this.csv = csv;
   }
 
-  void sample(String name, String role, ProcessHandle process, Path data) throws IOException {
+  void sample(String name, String role, ProcessHandle process, Path data)
+      throws IOException, InterruptedException {
     Path proc = Path.of("/proc", String.valueOf(process.pid()));
     String status = Files.readString(proc.resolve("status"));
     add(name + " live heap MiB", role, 4, number(classHistogram(process), "Total\\s+\\d+") >> 20);
@@ -102,21 +101,12 @@ final class ResourceLevels {
   }
 
   /** Lists the objects that survive a full garbage collection. */
-  private static String classHistogram(ProcessHandle process) throws IOException {
-    Process jcmd =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-Dsun.tools.attach.attachTimeout=" + Soak.PATIENCE.toMillis(),
-                String.valueOf(process.pid()),
-                "GC.class_histogram")
-            .redirectErrorStream(true)
-            .start();
-    try (InputStream output = jcmd.getInputStream()) {
-      return new String(output.readAllBytes(), StandardCharsets.UTF_8);
-    } finally {
-      jcmd.destroy();
+  private String classHistogram(ProcessHandle process) throws IOException, InterruptedException {
+    Path histogram = csv.resolveSibling("last-histogram.txt");
+    if (!Jcmd.run(process, "GC.class_histogram", histogram, Soak.PATIENCE)) {
+      throw new IOException("jcmd has failed: see " + histogram);
     }
+    return Files.readString(histogram);
   }
 
   private static long number(String text, String label) throws IOException {

@@ -124,7 +124,7 @@ public final class Soak {
     }
   }
 
-  private void sampleResources() throws IOException {
+  private void sampleResources() throws IOException, InterruptedException {
     String node = SoakCluster.SURVIVOR;
     String role = cluster.processes().awaitLeader(PATIENCE).equals(node) ? "leader" : "follower";
     resources.sample(
@@ -189,6 +189,7 @@ public final class Soak {
     long secondsMax = 3 * PATIENCE.toSeconds() + options.calmSeconds + options.faultSeconds;
     try {
       for (long second = 0; !hasEnded(task) && report.passed(); second++) {
+        Watchdog.beat();
         if (second > secondsMax) {
           report.violation("the run", "hangs at " + List.of(thread.getStackTrace()));
         }
