@@ -3,6 +3,9 @@ package dev.lockstep.cli.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -33,7 +36,14 @@ record Check(Kind kind, String argument, String sql, List<String> rows) {
     FAILS
   }
 
-  static List<Check> allIn(String text) {
+  /** Returns the checks in the file {@code NAME.checks}. */
+  static List<Check> allOf(String name) throws IOException {
+    try (InputStream text = Check.class.getResourceAsStream(name + ".checks")) {
+      return allIn(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  private static List<Check> allIn(String text) {
     List<Check> checks = new ArrayList<>();
     for (String line : text.lines().toList()) {
       Matcher prefixed = PREFIXED.matcher(line);
