@@ -55,7 +55,7 @@ final class AfterTriggersIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    String url = cluster.jdbcUrl() + "?sqlMode=standard&failoverTimeout=120";
+    String url = cluster.jdbcUrl() + "?failoverTimeout=120";
     first = DriverManager.getConnection(url);
     second = DriverManager.getConnection(url);
     run(first, SCHEMA);

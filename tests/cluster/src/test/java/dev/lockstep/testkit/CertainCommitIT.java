@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.Frame;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CertainCommitIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Duration BEFORE_IDLE_LIMIT = Duration.ofSeconds(30);
+  private static final String SERIALIZABLE = "?isolation=serializable";
   private static final String READ = "SELECT n FROM counter WHERE id = 1";
   private static final String WRITE = "UPDATE counter SET n = n + 1 WHERE id = 1 RETURNING n";
 
@@ -59,8 +59,16 @@ final class CertainCommitIT {
   }
 
   @BeforeEach
-  void connect() throws Exception {
-    connectWithVersion(Frame.VERSION);
+  void connect() throws IOException, SQLException {
+    String url = cluster.jdbcUrl();
+    int port = URI.create(url.substring("jdbc:".length())).getPort();
+    proxy = new EndWatchingProxy(port);
+    client =
+        DriverManager.getConnection(
+            url.replace(":" + port + "/", ":" + proxy.port() + "/")
+                + SERIALIZABLE
+                + "&autosave=always");
+    client.setAutoCommit(false);
   }
 
   @AfterEach
@@ -126,16 +134,6 @@ final class CertainCommitIT {
   }
 
   @Test
-  void olderProtocolWaitsForTheEnd() throws Exception {
-    disconnect();
-    connectWithVersion(3);
-    number(client, READ);
-    client.commit();
-
-    assertThat(proxy.roundTrips()).isEqualTo(2);
-  }
-
-  @Test
   void cursorOutlivesTheCommit() throws SQLException {
     client.setReadOnly(true);
     client.setHoldability(ResultSet.HOLD_CURSORS_OVER_COMMIT);
@@ -178,7 +176,7 @@ final class CertainCommitIT {
   void refusedEndStillReleasesTheTransaction(@TempDir Path directory) throws Exception {
     try (LocalCluster secured = LocalCluster.start(directory, 1)) {
       secured.awaitLeader(PATIENCE);
-      String url = secured.jdbcUrl();
+      String url = secured.jdbcUrl() + SERIALIZABLE;
       try (Connection plain = DriverManager.getConnection(url);
           Connection readOnly = DriverManager.getConnection(url);
           Connection first = DriverManager.getConnection(url);
@@ -202,14 +200,6 @@ final class CertainCommitIT {
         }
       }
     }
-  }
-
-  private void connectWithVersion(int version) throws IOException, SQLException {
-    String url = cluster.jdbcUrl();
-    int port = URI.create(url.substring("jdbc:".length())).getPort();
-    proxy = new EndWatchingProxy(port, version);
-    client = DriverManager.getConnection(url.replace(":" + port + "/", ":" + proxy.port() + "/"));
-    client.setAutoCommit(false);
   }
 
   private static void awaitNoTransaction() {

@@ -41,7 +41,7 @@ final class ChangedKeyIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     cluster.awaitLeader(TIMEOUT);
   }
 

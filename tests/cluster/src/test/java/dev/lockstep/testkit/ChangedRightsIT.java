@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,13 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ChangedRightsIT {
   private static final String COPY = "UPDATE note SET v = (SELECT v FROM secret)";
 
+  @TempDir private Path directory;
   private LocalCluster cluster;
   private Connection admin;
   private Connection clerk;
 
-  @BeforeEach
-  void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+  private void start(LocalCluster started) throws Exception {
+    cluster = started;
     try (Connection first = DriverManager.getConnection(cluster.jdbcUrl())) {
       run(first, "CREATE USER admin PASSWORD 'a' SUPERUSER");
     }
@@ -55,6 +54,7 @@ final class ChangedRightsIT {
   @ParameterizedTest
   @ValueSource(strings = {"SELECT v FROM note", "COMMIT"})
   void writeDoesNotRunAgainOnDataThatItsUserMayNoLongerRead(String next) throws Exception {
+    start(LocalCluster.start(directory, 1));
     run(clerk, "BEGIN", COPY);
     run(admin, "REVOKE SELECT ON secret FROM clerk", "UPDATE secret SET v = 'new'");
 
@@ -64,6 +64,7 @@ final class ChangedRightsIT {
 
   @Test
   void transactionSurvivesTheLossOfARightThatItHasNotUsed() throws Exception {
+    start(LocalCluster.start(directory, 1));
     run(clerk, "BEGIN", COPY);
     run(admin, "REVOKE DELETE ON secret FROM clerk");
     run(clerk, "COMMIT");
@@ -73,6 +74,7 @@ final class ChangedRightsIT {
 
   @Test
   void openTransactionDoesNotUndoADemotion() throws Exception {
+    start(LocalCluster.start(directory, 1));
     run(admin, "ALTER USER clerk SUPERUSER");
     run(clerk, "BEGIN", "ALTER USER clerk SUPERUSER");
     run(admin, "ALTER USER clerk NOSUPERUSER");
@@ -81,8 +83,10 @@ final class ChangedRightsIT {
         .isInstanceOf(SQLTransactionRollbackException.class);
   }
 
+  /** Only SQLite's kind lets a view outlive its table. */
   @Test
   void brokenViewDoesNotKeepUsersFromOtherTables() throws Exception {
+    start(LocalCluster.startInSqliteMode(directory, 1));
     run(
         admin,
         "CREATE TABLE gone (v)",

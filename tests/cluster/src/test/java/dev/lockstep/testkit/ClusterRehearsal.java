@@ -51,7 +51,7 @@ public final class ClusterRehearsal {
                 .ignoreExceptions()
                 .until(() -> DriverManager.getConnection(url), opened -> true);
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER DEFAULT (random()))");
+      statement.execute("CREATE TABLE t (id INTEGER PRIMARY KEY, n FLOAT DEFAULT random())");
       for (boolean autoCommit : List.of(true, false, true)) {
         connection.setAutoCommit(autoCommit);
         statement.execute("INSERT INTO t DEFAULT VALUES");

@@ -160,9 +160,7 @@ final class ConcurrentIndexIT {
 
   private Connection connect() throws SQLException {
     return DriverManager.getConnection(
-        cluster.jdbcUrl()
-            + "?sqlMode=standard&realSchemas=true&connectTimeout=3m&loginTimeout=3m"
-            + "&failoverTimeout=3m");
+        cluster.jdbcUrl() + "?connectTimeout=3m&loginTimeout=3m&failoverTimeout=3m");
   }
 
   private SQLWarning run(String sql) throws SQLException {

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.confirm.VoteLog;
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +51,9 @@ final class ConfirmedWriteIT {
 
   @BeforeEach
   void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
     url = cluster.jdbcUrl();
-    await().atMost(PATIENCE).until(() -> number("n1", "format.agreed") >= FirstFormat.MARKS);
+    cluster.awaitLeader(PATIENCE);
     assertThat(
             outcome(
                 url,

@@ -43,19 +43,23 @@ final class DamagedFileIT {
   }
 
   private static int count(Connection connection) throws SQLException {
+    return number(connection, "SELECT count(*) FROM t WHERE v >= 0");
+  }
+
+  private static int number(Connection connection, String query) throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT count(*) FROM t WHERE v >= 0")) {
+        ResultSet row = statement.executeQuery(query)) {
       row.next();
       return row.getInt(1);
     }
   }
 
-  /** All pages of the file but those of the schema and of Lockstep's own small tables. */
-  private static void damage(Path file) throws Exception {
+  /** Damages all pages but the first ones, which hold the schema and Lockstep's own tables. */
+  private static void damage(Path file, int intactPages) throws Exception {
     try (RandomAccessFile access = new RandomAccessFile(file.toFile(), "rw")) {
       long pages = access.length() / PAGE_BYTES;
       assertThat(pages).isGreaterThan(20);
-      for (long page = 8; page < pages; page++) {
+      for (long page = intactPages; page < pages; page++) {
         access.seek(page * PAGE_BYTES);
         access.write(new byte[] {77, 77, 77, 77, 77, 77, 77, 77});
       }
@@ -70,6 +74,7 @@ final class DamagedFileIT {
     String damaged = cluster.awaitLeader(PATIENCE);
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       execute(connection, "CREATE TABLE t(id INTEGER PRIMARY KEY, v INTEGER, filler BLOB)");
+      int pagesWithoutRows = number(connection, "PRAGMA page_count");
       execute(
           connection,
           "INSERT INTO t(v, filler) WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
@@ -81,7 +86,7 @@ final class DamagedFileIT {
       }
       Path file = cluster.stateFile(damaged);
       cluster.stop(damaged);
-      damage(file);
+      damage(file, pagesWithoutRows);
       cluster.start(damaged);
 
       try (Connection reader =

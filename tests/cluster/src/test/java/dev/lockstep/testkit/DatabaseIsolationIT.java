@@ -87,7 +87,7 @@ final class DatabaseIsolationIT {
         .until(() ->
             nodes.stream()
                 .allMatch(node -> node.databases().first().latest().served().loginRequired()));
-    execute("shop", "CREATE DATABASE billing", "CREATE DATABASE mail");
+    execute("shop", "CREATE DATABASE billing sql_mode = sqlite", "CREATE DATABASE mail");
     for (String name : DATABASES) {
       execute(
           name,

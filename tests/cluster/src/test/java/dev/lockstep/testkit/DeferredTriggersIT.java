@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class DeferredTriggersIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String DIALECT = "dialect=postgresql15";
   private static final String SCHEMA =
       """
       DROP TABLE IF EXISTS posting, trail, sizes;
@@ -66,13 +65,13 @@ final class DeferredTriggersIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    first = connect(DIALECT);
-    second = connect(DIALECT);
+    first = connect("");
+    second = connect("");
     run(first, SCHEMA);
   }
 
   private static Connection connect(String properties) throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=120&" + properties);
+    return DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=120" + properties);
   }
 
   @AfterEach
@@ -82,8 +81,8 @@ final class DeferredTriggersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {DIALECT, "dialect=postgresql", "sqlMode=standard"})
-  void everyUrlFiresAtTheEndOfABatchOrTransaction(String properties) throws SQLException {
+  @ValueSource(strings = {"", "&certifyQueries=true", "&isolation=serializable"})
+  void everyLevelFiresAtTheEndOfABatchOrTransaction(String properties) throws SQLException {
     try (Connection client = connect(properties)) {
       List<String> keys = new ArrayList<>(post(client, 1, 5, -5));
       assertThatThrownBy(() -> post(client, 2, 5, -4))

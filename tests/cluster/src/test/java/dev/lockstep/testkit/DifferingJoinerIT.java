@@ -25,7 +25,9 @@ final class DifferingJoinerIT {
   void joinersAreRebuiltFromTheVoter(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster =
         LocalCluster.start(
-            directory, 1, config -> config.withChecks(CheckOptions.of(10_000, 1_000)))) {
+            directory,
+            1,
+            config -> config.withStandardMode(false).withChecks(CheckOptions.of(10_000, 1_000)))) {
       // SQLite names the sixth column of the view at random, and a single voter confirms nothing.
       for (String sql :
           new String[] {

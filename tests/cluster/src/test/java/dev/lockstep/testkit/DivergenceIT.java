@@ -56,7 +56,8 @@ final class DivergenceIT {
     cluster.awaitLeader(PATIENCE);
     execute(
         cluster.jdbcUrl(),
-        "CREATE TABLE mark (id INTEGER PRIMARY KEY, word TEXT, chance DEFAULT (random()))",
+        "CREATE TABLE mark (id INTEGER PRIMARY KEY, word TEXT, chance BIGINT DEFAULT random() *"
+            + " 1e15)",
         "CREATE TABLE noise (a TEXT, b TEXT, n INTEGER, PRIMARY KEY (a, b)) WITHOUT ROWID",
         "INSERT INTO noise WITH RECURSIVE k(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM k"
             + " WHERE i < 2000) SELECT 'a' || (i % 7), 'b' || i, i FROM k",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.cli.Main;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.tls.NodeTls;
@@ -169,16 +168,14 @@ final class DoctorIT {
     }
   }
 
-  /** Waits until the doctor can find neither a node without a leader nor a format held back. */
+  /** Waits until the doctor can find no node without a leader. */
   private static void awaitRest(LocalCluster cluster) {
-    String format = String.valueOf(Command.FORMAT_VERSION);
     await()
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(() -> {
           assertThat(cluster.leader()).isPresent();
           for (String id : cluster.running()) {
             assertThat(cluster.status(id).leader()).isNotEmpty();
-            assertThat(cluster.status(id).values()).containsEntry("format.agreed", format);
           }
         });
   }

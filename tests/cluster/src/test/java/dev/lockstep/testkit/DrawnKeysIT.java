@@ -41,7 +41,7 @@ final class DrawnKeysIT {
 
   @Test
   void keysDifferAndAreKeptInAnyOrderOfCommitsAndAtTheNextLeader() throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
+    try (LocalCluster cluster = LocalCluster.startInSqliteMode(directory, 3)) {
       cluster.awaitLeader(PATIENCE);
       try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
           Connection second = DriverManager.getConnection(cluster.jdbcUrl());
@@ -77,14 +77,12 @@ final class DrawnKeysIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void replaceWithABoundNullPassesTheKeysOfOpenTransactions(boolean standard) throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 1, node -> node.withStandardMode(standard))) {
       cluster.awaitLeader(PATIENCE);
       try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
           Connection single = DriverManager.getConnection(cluster.jdbcUrl());
           Statement statement = single.createStatement()) {
-        if (standard) {
-          statement.execute("ALTER DATABASE SET sql_mode = standard");
-        }
         statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT)");
         statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
         first.setAutoCommit(false);
@@ -105,15 +103,13 @@ final class DrawnKeysIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void writesOfSeveralRowsPassTheKeysOfOpenTransactions(boolean standard) throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 1, node -> node.withStandardMode(standard))) {
       cluster.awaitLeader(PATIENCE);
       try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
           Connection single = DriverManager.getConnection(cluster.jdbcUrl());
           Statement statement = single.createStatement();
           PreparedStatement batch = single.prepareStatement("REPLACE INTO sale VALUES (?, ?)")) {
-        if (standard) {
-          statement.execute("ALTER DATABASE SET sql_mode = standard");
-        }
         statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY, buyer TEXT UNIQUE)");
         statement.execute("CREATE TABLE line (sale INTEGER, buyer TEXT)");
         first.setAutoCommit(false);

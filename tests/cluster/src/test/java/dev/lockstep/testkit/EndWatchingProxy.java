@@ -1,8 +1,6 @@
 package dev.lockstep.testkit;
 
-import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.Frame;
-import dev.lockstep.protocol.Message;
 import dev.lockstep.protocol.MessageType;
 import dev.lockstep.protocol.WireWriter;
 import java.io.DataInputStream;
@@ -24,12 +22,9 @@ final class EndWatchingProxy implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger roundTrips = new AtomicInteger();
   private final Socket node;
-  private final int versionMax;
 
-  /** Starts a proxy through which both sides agree on at most this version of the protocol. */
-  EndWatchingProxy(int port, int versionMax) throws IOException {
+  EndWatchingProxy(int port) throws IOException {
     this.node = new Socket(InetAddress.getLoopbackAddress(), port);
-    this.versionMax = versionMax;
     threads.execute(this::passRequests);
   }
 
@@ -53,7 +48,7 @@ final class EndWatchingProxy implements AutoCloseable {
         if (type == MessageType.EXECUTE || (type == MessageType.PING && held.size() > 0)) {
           roundTrips.incrementAndGet();
         }
-        Frame.encode(held, frame.requestId(), limited(frame.message()));
+        Frame.encode(held, frame.requestId(), frame.message());
         if (type != MessageType.COMMIT && type != MessageType.ROLLBACK) {
           node.getOutputStream().write(held.buffer(), 0, held.size());
           held.reset();
@@ -62,13 +57,6 @@ final class EndWatchingProxy implements AutoCloseable {
     } catch (IOException e) {
       // One of the two is gone, or the test is over.
     }
-  }
-
-  private Message limited(Message message) {
-    return message instanceof Hello hello
-        ? new Hello(
-            hello.versionMin(), versionMax, hello.database(), hello.user(), hello.properties())
-        : message;
   }
 
   private void passAnswers(Socket client) {

@@ -46,7 +46,7 @@ class FatalStatementIT {
     cluster = ProcessCluster.start(directory, nodes, FatalSqlAgent.environment(directory));
     cluster.awaitLeader(TIMEOUT);
     author = connect();
-    run(author, "CREATE TABLE t (x)");
+    run(author, "CREATE TABLE t (x INT)");
     run(author, "INSERT INTO t VALUES (1)");
   }
 
@@ -191,7 +191,8 @@ class FatalStatementIT {
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=180&loginTimeout=180");
+    return DriverManager.getConnection(
+        cluster.jdbcUrl() + "?failoverTimeout=180&loginTimeout=180&autosave=always");
   }
 
   /** Returns the first value of a query's last row, or 0. */

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,8 +100,7 @@ final class FaultyFunctionIT {
             .map(member -> member.host() + ":" + member.clientPort())
             .collect(
                 Collectors.joining(",", "jdbc:lockstep://", "/" + NodeConfig.DEFAULT_DATABASE));
-    superviseUntil(
-        () -> Integer.parseInt(status(nodes.get(0), "format.agreed")) >= FirstFormat.VOIDED_WRITES);
+    superviseUntil(() -> !status(nodes.get(0), "leader").isEmpty());
   }
 
   private CompletableFuture<String> begin(String sql) {

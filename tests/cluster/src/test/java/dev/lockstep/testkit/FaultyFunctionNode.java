@@ -41,7 +41,8 @@ final class FaultyFunctionNode implements ReplicaListener {
     List<Member> members = members(Stream.of(arguments).skip(1).map(Integer::valueOf).toList());
     try (LockstepNode node =
         LockstepNode.start(
-            new NodeConfig("test", data.getFileName().toString(), members, data),
+            new NodeConfig("test", data.getFileName().toString(), members, data)
+                .withStandardMode(false),
             (options, machine) -> JRaftLog.open(options, plant(machine, data)))) {
       // Run until the test's process is gone.
       System.in.readAllBytes();

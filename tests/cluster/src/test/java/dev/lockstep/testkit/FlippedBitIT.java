@@ -4,7 +4,6 @@ import static dev.lockstep.testkit.VoidedWriteIT.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.CheckOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +40,7 @@ final class FlippedBitIT {
             3,
             config -> config.withChecks(CheckOptions.of(Integer.MAX_VALUE, Integer.MAX_VALUE)));
     url = cluster.jdbcUrl();
-    await().atMost(PATIENCE).until(() -> number("n1", "format.agreed") == Command.FORMAT_VERSION);
+    cluster.awaitLeader(PATIENCE);
     run("CREATE TABLE customer (id INTEGER PRIMARY KEY, iban TEXT); CREATE TABLE payment (id INT)");
     run("INSERT INTO customer VALUES (1, 'IBAN' || 399000)");
     run("ALTER DATABASE SET confirm_all_writes = on");
@@ -64,6 +63,7 @@ final class FlippedBitIT {
     int acknowledged = 0;
     try (Connection connection = DriverManager.getConnection(url + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
+      connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       connection.setAutoCommit(false);
       statement.execute("SELECT iban FROM customer WHERE id = 1");
       statement.execute("INSERT INTO payment VALUES (1)");
@@ -83,7 +83,6 @@ final class FlippedBitIT {
   @Test
   void everyFormOfWriteIsConfirmedUntilTheSettingIsOff() throws Exception {
     run("ALTER DATABASE SET auto_analyze = off");
-    run("ALTER DATABASE SET sql_mode = standard");
     List<Write> writes =
         List.of(
             () -> run("INSERT INTO payment VALUES (1)"),

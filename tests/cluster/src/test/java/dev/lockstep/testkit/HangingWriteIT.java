@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,18 +29,11 @@ final class HangingWriteIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void costsItsLeaderTheOfficeAndNobodyElseAnything(boolean autocommit) throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 3);
+    try (LocalCluster cluster = LocalCluster.startInSqliteMode(directory, 3);
         SteadyWriters writers = SteadyWriters.start(cluster.jdbcUrl(), 2);
         Connection connection =
             DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
-      await()
-          .atMost(PATIENCE)
-          .until(() ->
-              cluster.running().stream()
-                  .allMatch(id ->
-                      String.valueOf(Command.FORMAT_VERSION)
-                          .equals(cluster.status(id).values().get("format.agreed"))));
       statement.execute("CREATE TABLE pair(a BLOB, b BLOB, place INTEGER)");
       statement.execute(
           "INSERT INTO pair VALUES (zeroblob(1500000), CAST(zeroblob(750000) || 'x' AS BLOB), -1)");

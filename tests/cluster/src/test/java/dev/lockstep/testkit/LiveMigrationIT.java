@@ -105,9 +105,7 @@ final class LiveMigrationIT {
     Path scripts = Files.createDirectory(directory.resolve("scripts"));
     Files.writeString(scripts.resolve("V0_1__schema.sql"), SCHEMA);
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("nodes"), 3)) {
-      String url =
-          cluster.jdbcUrl()
-              + "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+      String url = cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
       FluentConfiguration flyway =
           Flyway.configure().dataSource(url, null, null).locations("filesystem:" + scripts);
       flyway.load().migrate();

@@ -62,8 +62,7 @@ final class LongJobIT {
 
   private Connection connect(boolean autoCommit) throws SQLException {
     Connection connection =
-        DriverManager.getConnection(
-            cluster.jdbcUrl() + "?dialect=postgresql15&failoverTimeout=2m&loginTimeout=2m");
+        DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=2m&loginTimeout=2m");
     connection.setAutoCommit(autoCommit);
     return connection;
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -178,6 +177,7 @@ final class LongWriteIT {
       counting.execute(
           "CREATE TABLE number AS WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM i"
               + " LIMIT 2000) SELECT x FROM i");
+      connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       connection.setAutoCommit(false);
       CompletableFuture<Void> retrying =
           CompletableFuture.runAsync(
@@ -215,13 +215,6 @@ final class LongWriteIT {
     LocalCluster cluster =
         LocalCluster.start(directory, 3, config -> config.withTransactions(options));
     cluster.awaitLeader(PATIENCE);
-    await()
-        .atMost(PATIENCE)
-        .until(() ->
-            cluster.running().stream()
-                .allMatch(id ->
-                    String.valueOf(Command.FORMAT_VERSION)
-                        .equals(cluster.status(id).values().get("format.agreed"))));
     return cluster;
   }
 

@@ -124,7 +124,8 @@ final class MembersIT {
         await().atMost(PATIENCE).until(() -> members(cluster).contains(joining));
         cluster.kill(joining);
         for (int i = 0; i < 50; i++) {
-          assertThat(statement.executeUpdate("INSERT INTO filling VALUES (1)")).isEqualTo(1);
+          assertThat(statement.executeUpdate("INSERT INTO filling VALUES (randomblob(1))"))
+              .isEqualTo(1);
         }
         cluster.start(joining);
         cluster.awaitMembers(PATIENCE, "n1", joining);

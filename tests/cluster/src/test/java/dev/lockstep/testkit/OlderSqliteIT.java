@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Boot chooses, in which a statement that is kept across a definition can give wrong rows.
  */
 @Tag("slow")
+@Tag("release")
 final class OlderSqliteIT {
   private static final String COUNT = "SELECT count(*) FROM job WHERE state = ?";
   private static final String UPDATE = "UPDATE job SET seen = seen + 1 WHERE state = ?";
@@ -56,6 +57,7 @@ final class OlderSqliteIT {
         "start",
         "--cluster=test",
         "--node=n1",
+        "--sql-mode=sqlite",
         "--members=n1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1),
         "--data=" + directory.resolve(data));
   }

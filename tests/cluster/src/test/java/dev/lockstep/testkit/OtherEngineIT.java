@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application's build has chosen an older SOFAJRaft. */
 @Tag("slow")
+@Tag("release")
 final class OtherEngineIT {
   @TempDir private Path directory;
 

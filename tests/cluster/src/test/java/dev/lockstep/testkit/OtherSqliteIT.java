@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.AdminRequest.ChangeMember;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * version and more in this build's. In format 2, that count decides whether the DELETE is applied.
  */
 @Tag("slow")
+@Tag("release")
 final class OtherSqliteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String FORMER_SQLITE = "3.53.4";
@@ -55,8 +55,6 @@ final class OtherSqliteIT {
   void writeOfTheFormerLeaderStaysOnUpgradedFollowersAndInARestore() throws Exception {
     List<Member> members = startMixedCluster();
     Member former = members.get(0);
-    String format = String.valueOf(Command.FORMAT_VERSION);
-    awaitAnswer().until(() -> status(former).get("format.agreed").equals(format));
     awaitAnswer().until(() -> !status(former).get("archive.base.index").isEmpty());
     awaitAnswer().until(() -> leads(former, members));
     assertThat(status(former)).containsEntry("version.sqlite", FORMER_SQLITE);
@@ -140,7 +138,8 @@ final class OtherSqliteIT {
             .map(m -> m.id() + "=" + m.host() + ":" + m.raftPort() + ":" + m.clientPort())
             .collect(Collectors.joining(","));
     for (Member member : members) {
-      List<String> arguments = new ArrayList<>(List.of("start", "--cluster=test"));
+      List<String> arguments =
+          new ArrayList<>(List.of("start", "--cluster=test", "--sql-mode=sqlite"));
       arguments.addAll(List.of("--members=" + list, "--node=" + member.id()));
       arguments.add("--data=" + directory.resolve(member.id()));
       arguments.add("--checkpoint-millis=200");

@@ -116,10 +116,11 @@ final class PointInTimeIT {
     try (Connection connection =
             DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, at INTEGER, r BLOB)");
+      statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, at BIGINT, r BLOB)");
       while (!ending) {
         statement.executeUpdate(
-            "INSERT INTO t(at, r) VALUES (1000 * unixepoch('subsec'), randomblob(200))");
+            "INSERT INTO t(at, r) VALUES (floor(1000 * extract(epoch FROM now())),"
+                + " randomblob(200))");
         acknowledged.incrementAndGet();
         // Each restore replays these rows, so their number should not grow with a node's start.
         Thread.sleep(20);

@@ -58,7 +58,7 @@ final class ProcessFaultsIT {
         Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE note (id INTEGER PRIMARY KEY, writer INTEGER NOT NULL, number INTEGER NOT"
-              + " NULL, at TEXT DEFAULT CURRENT_TIMESTAMP, chance INTEGER DEFAULT (random()))");
+              + " NULL, at TIMESTAMPTZ DEFAULT now(), chance FLOAT DEFAULT random())");
     }
   }
 

@@ -6,13 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeStartException;
-import dev.lockstep.server.node.OtherVersion;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +37,7 @@ final class RollingUpgradeIT {
         LocalCluster.start(
             directory,
             NODES.length,
-            config -> OtherVersion.reading(config, reads.getOrDefault(config.node(), OLD)))) {
+            config -> config.withFormatMax(reads.getOrDefault(config.node(), OLD)))) {
       await().atMost(PATIENCE).until(() -> agreed(cluster).equals(List.of(OLD, OLD, OLD)));
       String oldLeader = cluster.awaitLeader(PATIENCE);
       List<String> followers = new ArrayList<>(List.of(NODES));
@@ -80,53 +75,6 @@ final class RollingUpgradeIT {
       }
       assertOldVersionIsRefused(cluster);
       assertAlike(cluster);
-    }
-  }
-
-  @Test
-  void numericCastsWorkBeforeTheirFunctionIsAgreed() throws Exception {
-    try (LocalCluster cluster =
-            LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, 2));
-        Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE t (x, y); INSERT INTO t (x) VALUES ('1'), (2.5), (NULL), ('1x')");
-      statement.execute("UPDATE t SET y = x::int + x::boolean WHERE rowid IN (1, 3)");
-      connection.setAutoCommit(false);
-      statement.execute(
-          "UPDATE t SET y = x::numeric(5, 2)::float * x::numeric / x WHERE rowid = 2");
-
-      assertThatThrownBy(() -> statement.execute("UPDATE t SET y = (0.1 + 0.2)::numeric"))
-          .hasMessageContaining("until all nodes are upgraded");
-      for (int row : List.of(2, 4)) {
-        assertThatThrownBy(() -> statement.execute("UPDATE t SET y = x::int WHERE rowid = " + row))
-            .hasMessageContaining("until all nodes are upgraded");
-      }
-      try (ResultSet row = statement.executeQuery("SELECT count(y)::int, group_concat(y) FROM t")) {
-        assertThat(row.next()).isTrue();
-        assertThat(row.getInt("count(y)::int")).isEqualTo(2);
-        assertThat(row.getString(2)).isEqualTo("2,2.5");
-      }
-      connection.commit();
-    }
-  }
-
-  @Test
-  void functionFamiliesWaitForTheirFormat() throws Exception {
-    try (LocalCluster cluster =
-            LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, 3));
-        Connection connection =
-            DriverManager.getConnection(
-                cluster.jdbcUrl() + "?sqlMode=standard&failoverTimeout=3s");
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t (s TEXT CHECK (s = lower(s))); INSERT INTO t VALUES ('a')");
-      statement.execute("SELECT md5(s) FROM t");
-
-      for (String sql :
-          List.of("UPDATE t SET s = md5(s)", "ALTER TABLE t ALTER s SET DEFAULT md5('a')")) {
-        assertThatThrownBy(() -> statement.execute(sql))
-            .hasMessageContaining("md5() is available when all members");
-      }
     }
   }
 

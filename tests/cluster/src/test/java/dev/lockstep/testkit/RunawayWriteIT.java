@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -45,10 +44,8 @@ final class RunawayWriteIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> String.valueOf(Command.FORMAT_VERSION).equals(ofLeader("format.agreed")));
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
+    cluster.awaitLeader(PATIENCE);
     writers = SteadyWriters.start(cluster.jdbcUrl(), 1);
     execute("CREATE TABLE doc(id INTEGER PRIMARY KEY, n INT, body TEXT)");
     execute(

@@ -342,8 +342,7 @@ final class SerialKeysIT {
   }
 
   private static Connection open(boolean autoCommit) throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql15");
+    Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
     connection.setAutoCommit(autoCommit);
     return connection;
   }

@@ -201,7 +201,7 @@ final class StepwiseCallsIT {
 
   private static Connection connect(String url) throws SQLException {
     return DriverManager.getConnection(
-        url + "?sqlMode=standard&realSchemas=true&failoverTimeout=120");
+        url + "?isolation=serializable&autosave=always&failoverTimeout=120");
   }
 
   /** Returns the first column of the result. */

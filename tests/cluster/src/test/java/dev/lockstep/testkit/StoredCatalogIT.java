@@ -2,9 +2,7 @@ package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.StoredCatalog;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
@@ -17,45 +15,17 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas keep the stored catalog from format 6 on. */
+/** Replicas keep the stored catalog . */
 @Tag("slow")
 final class StoredCatalogIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
-
-  @Test
-  void objectsKeepTheirOidsWhenTheFormatIsAgreed() throws Exception {
-    AtomicInteger reads = new AtomicInteger(5);
-    try (LocalCluster cluster =
-            LocalCluster.start(directory, 1, node -> OtherVersion.reading(node, reads.get()));
-        Connection connection = connect(cluster);
-        Statement sql = connection.createStatement()) {
-      sql.execute("CREATE TABLE t (n INT); CREATE VIEW v AS SELECT n FROM t");
-      sql.execute("ALTER TABLE t RENAME TO sale");
-      assertThat(storedOids(cluster, "n1")).isEmpty();
-      Map<String, Integer> before = modelOids(cluster, "n1");
-
-      cluster.stop("n1");
-      reads.set(6);
-      cluster.start("n1");
-      await()
-          .atMost(PATIENCE)
-          .until(() -> "6".equals(cluster.status("n1").values().get("format.agreed")));
-      sql.execute("ALTER TABLE sale RENAME TO deal");
-
-      assertThat(storedOids(cluster, "n1"))
-          .isEqualTo(Map.of("deal", before.get("sale"), "v", before.get("v")));
-      assertThatThrownBy(() -> sql.execute("DELETE FROM sqlite_lockstep_object"))
-          .hasMessageContaining("reserved");
-    }
-  }
 
   @Test
   void allNodesHaveTheRowsOfCommittedObjects() throws Exception {
@@ -99,9 +69,9 @@ final class StoredCatalogIT {
   void concurrentTransactionsGiveTheirObjectsLastingOids() throws Exception {
     String oid = "SELECT oid FROM pg_class WHERE relname = '%s'";
     try (LocalCluster cluster = LocalCluster.start(directory, 1);
-        Connection first = connect(cluster, "&dialect=postgresql15");
+        Connection first = connect(cluster);
         Statement firstSql = first.createStatement();
-        Connection second = connect(cluster, "&dialect=postgresql15");
+        Connection second = connect(cluster);
         Statement secondSql = second.createStatement()) {
       first.setAutoCommit(false);
       second.setAutoCommit(false);
@@ -114,6 +84,8 @@ final class StoredCatalogIT {
 
       assertThat(storedOids(cluster, "n1")).isEqualTo(Map.of("a", ofA, "c", ofC));
       assertThat(ofA).isNotEqualTo(ofC);
+      assertThatThrownBy(() -> firstSql.execute("DELETE FROM sqlite_lockstep_object"))
+          .hasMessageContaining("reserved");
     }
   }
 
@@ -125,12 +97,7 @@ final class StoredCatalogIT {
   }
 
   private static Connection connect(LocalCluster cluster) throws SQLException {
-    return connect(cluster, "");
-  }
-
-  private static Connection connect(LocalCluster cluster, String options) throws SQLException {
-    return DriverManager.getConnection(
-        cluster.jdbcUrl() + "?sqlMode=standard&loginTimeout=5m&failoverTimeout=5m" + options);
+    return DriverManager.getConnection(cluster.jdbcUrl() + "?loginTimeout=5m&failoverTimeout=5m");
   }
 
   private static Map<String, Integer> storedOids(LocalCluster cluster, String node)

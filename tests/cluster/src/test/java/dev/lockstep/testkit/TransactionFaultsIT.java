@@ -77,7 +77,8 @@ final class TransactionFaultsIT {
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
+    return DriverManager.getConnection(
+        cluster.jdbcUrl() + SteadyWriters.PATIENT + "&isolation=serializable");
   }
 
   private String leader() {
@@ -110,7 +111,7 @@ final class TransactionFaultsIT {
       assertThat(stream.next()).isTrue();
       connection.setAutoCommit(false);
       statement.execute(
-          "CREATE TABLE made(id INTEGER PRIMARY KEY AUTOINCREMENT, at DEFAULT CURRENT_TIMESTAMP)");
+          "CREATE TABLE made(id INTEGER PRIMARY KEY AUTOINCREMENT, at TIMESTAMP DEFAULT now())");
       assertThat(number(statement, "SELECT sum(balance) FROM account")).isEqualTo(ACCOUNTS * 100L);
 
       // After a read and a definition; in the middle of another connection's result.
@@ -180,6 +181,7 @@ final class TransactionFaultsIT {
       String next = killLeader();
       assertThatThrownBy(() -> number(statement, "SELECT 1"))
           .isInstanceOf(SQLTransactionRollbackException.class);
+      connection.rollback();
       assertThat(number(statement, "SELECT balance FROM account WHERE id = 1")).isEqualTo(100);
       connection.rollback();
       bringBack(next);
@@ -273,6 +275,7 @@ final class TransactionFaultsIT {
           if (!"40001".equals(e.getSQLState())) {
             throw e;
           }
+          connection.rollback();
           rolledBack.incrementAndGet();
         }
       }

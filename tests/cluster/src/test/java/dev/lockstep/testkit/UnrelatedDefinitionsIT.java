@@ -137,8 +137,8 @@ final class UnrelatedDefinitionsIT {
   @Test
   void aMigrationOutlastsTheFirstStatistics(@TempDir Path directory) throws Exception {
     try (LocalCluster fresh = LocalCluster.start(directory, 1);
-        Connection own = DriverManager.getConnection(fresh.jdbcUrl() + "?dialect=postgresql15");
-        Connection other = DriverManager.getConnection(fresh.jdbcUrl() + "?dialect=postgresql15")) {
+        Connection own = DriverManager.getConnection(fresh.jdbcUrl());
+        Connection other = DriverManager.getConnection(fresh.jdbcUrl())) {
       execute(own, "CREATE TABLE flag (state BOOLEAN); CREATE INDEX by_state ON flag (state)");
       own.setAutoCommit(false);
       execute(own, "INSERT INTO flag VALUES (true)");
@@ -368,8 +368,7 @@ final class UnrelatedDefinitionsIT {
   }
 
   private static Connection open(boolean autoCommit) throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql15");
+    Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
     connection.setAutoCommit(autoCommit);
     return connection;
   }

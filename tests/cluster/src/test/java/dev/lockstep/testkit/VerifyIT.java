@@ -3,8 +3,10 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.node.CheckOptions;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code lockstep verify}, in a process of its own, while writers go on. */
+/** The command {@code lockstep verify}, while writers go on. */
 @Tag("slow")
 final class VerifyIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -94,25 +96,12 @@ final class VerifyIT {
         .contains("the content differs", "n3 was not compared: it is out of service");
   }
 
-  private Run verify(String node) throws Exception {
+  private Run verify(String node) {
     String address = cluster.jdbcUrl(node).replace("jdbc:lockstep://", "").replaceAll("/.*", "");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.lockstep.server.cli.Main",
-                "verify",
-                address)
-            .redirectErrorStream(true)
-            .start();
-    try {
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Run(process.waitFor(), output);
-    } finally {
-      process.destroyForcibly();
-    }
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    int exitCode = Main.commandLine().setOut(writer).setErr(writer).execute("verify", address);
+    return new Run(exitCode, output.toString());
   }
 
   private void behindTheBackOf(String node, String sql) throws SQLException {

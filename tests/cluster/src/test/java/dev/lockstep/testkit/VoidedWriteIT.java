@@ -3,7 +3,6 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,12 +34,9 @@ final class VoidedWriteIT {
 
   @Test
   void clusterGoesOnWithPresentAbsentAndNewMembers() throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
+    try (LocalCluster cluster = LocalCluster.startInSqliteMode(directory, 3)) {
       String url = cluster.jdbcUrl();
-      await()
-          .atMost(PATIENCE)
-          .until(() ->
-              Integer.parseInt(value(cluster, "n1", "format.agreed")) >= FirstFormat.VOIDED_WRITES);
+      cluster.awaitLeader(PATIENCE);
       assertThat(
               outcome(url, "CREATE TABLE tag (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE)"))
           .isEqualTo("ok");

@@ -2,9 +2,7 @@ package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.node.OtherVersion;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,7 +13,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +35,6 @@ final class WrittenSchemaIT {
   @Test
   void textsFollowATransactionThroughRollbacksAndFailover() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
-      awaitFormat(cluster, 4);
       try (Connection connection = connect(cluster, "");
           Statement sql = connection.createStatement()) {
         connection.setAutoCommit(false);
@@ -64,7 +60,6 @@ final class WrittenSchemaIT {
   @Test
   void resultsRightsAndFeedsAreUnaffected() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
-      awaitFormat(cluster, 4);
       try (Connection admin = connect(cluster, "&user=sa&password=x");
           Statement sql = admin.createStatement()) {
         sql.execute(
@@ -93,48 +88,14 @@ final class WrittenSchemaIT {
           Statement sql = ann.createStatement()) {
         assertThat(column(sql, "SELECT total FROM gross")).containsExactly("3.57119");
         assertThat(column(sql, TEXTS)).containsExactly(SALE.replace(",2", ",3"), GROSS);
-        assertThat(sql.executeQuery(TEXTS).getMetaData().getColumnTypeName(1)).isEqualTo("TEXT");
+        assertThat(sql.executeQuery(TEXTS).getMetaData().getColumnTypeName(1)).isEqualTo("text");
       }
     }
-  }
-
-  @Test
-  void nothingIsKeptBeforeTheFormatIsAgreed() throws Exception {
-    AtomicInteger reads = new AtomicInteger(3);
-    try (LocalCluster cluster =
-        LocalCluster.start(directory, 1, node -> OtherVersion.reading(node, reads.get()))) {
-      awaitFormat(cluster, 3);
-      try (Connection connection = connect(cluster, "");
-          Statement sql = connection.createStatement()) {
-        sql.execute(SALE + ";" + GROSS + ";" + TEXTS);
-        assertThat(column(sql, "SELECT name FROM sqlite_schema"))
-            .doesNotContain("sqlite_lockstep_written");
-
-        cluster.stop("n1");
-        reads.set(4);
-        cluster.start("n1");
-        awaitFormat(cluster, 4);
-        sql.execute(INDEX);
-
-        assertThat(column(sql, TEXTS))
-            .contains(
-                INDEX, SALE.replace("SERIAL PRIMARY KEY", "INTEGER PRIMARY KEY AUTOINCREMENT"));
-        assertThatThrownBy(() -> sql.execute(WIDEN)).hasMessageContaining("view gross depends");
-      }
-    }
-  }
-
-  private static void awaitFormat(LocalCluster cluster, int format) {
-    String leader = cluster.awaitLeader(PATIENCE);
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () -> Integer.parseInt(cluster.status(leader).values().get("format.agreed")) >= format);
   }
 
   private static Connection connect(LocalCluster cluster, String options) throws SQLException {
     return DriverManager.getConnection(
-        cluster.jdbcUrl() + "?sqlMode=standard&loginTimeout=5m&failoverTimeout=5m" + options);
+        cluster.jdbcUrl() + "?loginTimeout=5m&failoverTimeout=5m" + options);
   }
 
   private static List<String> column(Statement statement, String query) throws SQLException {

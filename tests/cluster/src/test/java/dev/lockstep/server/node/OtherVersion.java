@@ -9,11 +9,6 @@ import java.util.Map;
 public final class OtherVersion {
   private OtherVersion() {}
 
-  /** The node as a version that reads entries and states up to this format. */
-  public static NodeConfig reading(NodeConfig config, int formatMax) {
-    return config.withFormatMax(formatMax);
-  }
-
   /**
    * What a leader has the cluster agree on.
    *

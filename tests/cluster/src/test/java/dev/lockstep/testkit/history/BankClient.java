@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Moves money between accounts, and looks whether the total is always the same. At READ COMMITTED
- * it does so in the ways that are safe on PostgreSQL. Under a dialect, it also stamps accounts with
- * the time in its zone, and checks the stamps of others.
+ * it does so in the ways that are safe on PostgreSQL. If it has a time zone, it also stamps
+ * accounts with the time in its zone, and checks the stamps of others.
  */
 public final class BankClient implements Clients.Client {
   private static final int BALANCE = 100;

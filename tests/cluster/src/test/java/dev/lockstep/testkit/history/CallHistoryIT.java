@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -27,14 +26,12 @@ final class CallHistoryIT {
     try (LocalCluster cluster = LocalCluster.start(directory, 3);
         Clients clients = new Clients()) {
       cluster.awaitLeader(PATIENCE);
-      DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       ListClient.Lists lists = new ListClient.Lists(cluster.jdbcUrl(), 6, clients);
       lists.createTables();
       lists.defineRoutines(0);
       for (int i = 0; i < 6; i++) {
         Random random = new Random(i);
-        ClientProfile profile =
-            i % 2 == 0 ? ClientProfile.RECOMMENDED_SERIALIZABLE : ClientProfile.NO_DIALECT;
+        ClientProfile profile = i % 2 == 0 ? ClientProfile.SERIALIZABLE : ClientProfile.AUTOSAVING;
         clients.start(() -> new ListClient(lists, random, profile));
       }
       for (int round = 1; round <= ROUNDS; round++) {

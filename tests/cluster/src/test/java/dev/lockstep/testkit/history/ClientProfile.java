@@ -10,22 +10,21 @@ import java.util.Optional;
 
 /**
  * The URL and time zone with which a client connects. Tests divide their clients between the
- * profiles. Those with a dialect need a database in the standard mode.
+ * profiles. Those with a zone need a database of PostgreSQL's kind.
  */
 public enum ClientProfile {
-  /** The URL of the manual. */
-  RECOMMENDED("dialect=postgresql15", Promise.READ_COMMITTED, "America/Los_Angeles"),
-  RECOMMENDED_SERIALIZABLE(
-      "dialect=postgresql15&isolation=serializable", Promise.SERIALIZABLE, "Asia/Kathmandu"),
-  /** The URL of the manual of 0.4.0. */
-  RELEASED_DIALECT("dialect=postgresql", Promise.SERIALIZABLE_FROM_FIRST_WRITE, "Europe/Berlin"),
-  NO_DIALECT("", Promise.SERIALIZABLE, null),
-  NO_DIALECT_READ_COMMITTED("isolation=readCommitted", Promise.SERIALIZABLE_FROM_FIRST_WRITE, null);
+  PLAIN("", Promise.READ_COMMITTED, "America/Los_Angeles"),
+  SERIALIZABLE("isolation=serializable", Promise.SERIALIZABLE, "Asia/Kathmandu"),
+  CERTIFIED("certifyQueries=true", Promise.SERIALIZABLE_FROM_FIRST_WRITE, "Europe/Berlin"),
+  /** Serves both kinds of database, and its transactions go on after a failed statement. */
+  AUTOSAVING("isolation=serializable&autosave=always", Promise.SERIALIZABLE, null),
+  SQLITE("", Promise.SERIALIZABLE, null),
+  SQLITE_READ_COMMITTED("isolation=readCommitted", Promise.SERIALIZABLE_FROM_FIRST_WRITE, null);
 
   private final String properties;
   private final Promise promise;
 
-  /** The session's time zone; null without a dialect. */
+  /** The time zone that the session sets; null if it sets none. */
   private final String zone;
 
   ClientProfile(String properties, Promise promise, String zone) {
@@ -48,7 +47,7 @@ public enum ClientProfile {
 
   /** Whether a failed statement aborts its transaction, as on PostgreSQL. */
   boolean abortsAfterFailure() {
-    return this == RECOMMENDED || this == RECOMMENDED_SERIALIZABLE;
+    return this == PLAIN || this == SERIALIZABLE || this == CERTIFIED;
   }
 
   /** Adds the profile's properties to a URL. Its connections have the JVM's time zone. */

@@ -1,10 +1,11 @@
 package dev.lockstep.testkit.history;
 
-import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT;
-import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT_READ_COMMITTED;
-import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED;
-import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED_SERIALIZABLE;
-import static dev.lockstep.testkit.history.ClientProfile.RELEASED_DIALECT;
+import static dev.lockstep.testkit.history.ClientProfile.AUTOSAVING;
+import static dev.lockstep.testkit.history.ClientProfile.CERTIFIED;
+import static dev.lockstep.testkit.history.ClientProfile.PLAIN;
+import static dev.lockstep.testkit.history.ClientProfile.SERIALIZABLE;
+import static dev.lockstep.testkit.history.ClientProfile.SQLITE;
+import static dev.lockstep.testkit.history.ClientProfile.SQLITE_READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +16,6 @@ import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.ProcessCluster;
 import dev.lockstep.testkit.ReferenceReplica;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * What clients see of a cluster while its leaders are killed, paused and cut off: does each get its
  * isolation level, does anything but a conflict reach them, and does a reference replica come to
- * the same state? The first test is in the standard mode, and the second in SQLite's mode. {@code
+ * the same state? The first test has PostgreSQL's kind, and the second SQLite's. {@code
  * -Dlockstep.history.rounds=N} makes it longer.
  */
 @Tag("slow")
@@ -64,11 +64,10 @@ final class HistoryIT {
                 config.withArchive(
                     ArchiveOptions.of(archive().toString(), Duration.ofDays(1).toMillis(), 7)))) {
       cluster.awaitLeader(PATIENCE);
-      DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
       check(
           cluster.jdbcUrl(),
-          List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, RELEASED_DIALECT),
-          List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, NO_DIALECT),
+          List.of(PLAIN, SERIALIZABLE, CERTIFIED),
+          List.of(PLAIN, SERIALIZABLE, AUTOSAVING),
           () -> {
             String killed = cluster.awaitLeader(PATIENCE);
             cluster.kill(killed);
@@ -103,6 +102,7 @@ final class HistoryIT {
         ProcessCluster.start(
             directory,
             3,
+            "--sql-mode=sqlite",
             "--election-timeout-millis",
             "3000",
             "--snapshot-entries",
@@ -112,8 +112,8 @@ final class HistoryIT {
       cluster.awaitLeader(PATIENCE);
       check(
           cluster.jdbcUrl(),
-          List.of(NO_DIALECT, NO_DIALECT, NO_DIALECT_READ_COMMITTED),
-          List.of(NO_DIALECT, NO_DIALECT_READ_COMMITTED, NO_DIALECT),
+          List.of(SQLITE, SQLITE, SQLITE_READ_COMMITTED),
+          List.of(SQLITE, SQLITE_READ_COMMITTED, SQLITE),
           () -> {
             String paused = cluster.awaitLeader(PATIENCE);
             cluster.pause(paused);
@@ -183,7 +183,7 @@ final class HistoryIT {
       clients.start(() -> new BankClient(bank, new Random(own), profile));
       clients.start(() -> new RegisterClient(registers, new Random(own), profile));
     }
-    for (ClientProfile profile : List.of(ofOthers.get(0), NO_DIALECT)) {
+    for (ClientProfile profile : List.of(ofOthers.get(0), AUTOSAVING)) {
       long own = random.nextLong();
       clients.start(() -> new JobClient(jobs, new Random(own), profile));
     }

@@ -98,7 +98,7 @@ public final class ListClient implements Clients.Client {
 
     /** Reads all lists, as the last transaction, and gives the whole history. */
     public List<ListTransaction> finish() throws SQLException {
-      try (ListClient last = new ListClient(this, new Random(0), ClientProfile.NO_DIALECT)) {
+      try (ListClient last = new ListClient(this, new Random(0), ClientProfile.AUTOSAVING)) {
         last.readAll();
       }
       return new ArrayList<>(history);

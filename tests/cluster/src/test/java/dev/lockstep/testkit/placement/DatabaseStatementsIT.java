@@ -36,8 +36,7 @@ final class DatabaseStatementsIT {
     cluster = LocalCluster.start(directory, 1);
     first = in(cluster.jdbcUrl(), "shop");
     billing = in(first, "billing");
-    run(first, "CREATE DATABASE plain");
-    run(first, "ALTER DATABASE SET sql_mode = standard");
+    run(first, "CREATE DATABASE plain sql_mode = sqlite");
     run(
         first,
         "CREATE DATABASE Billing WITH TEMPLATE = template0 ENCODING 'UTF8' CONNECTION LIMIT = -1;");
@@ -95,9 +94,12 @@ final class DatabaseStatementsIT {
   }
 
   @Test
-  void inheritsTheSqlMode() throws Exception {
+  void inheritsTheKindUnlessItNamesOne(@TempDir Path directory) throws Exception {
     assertThat(run(in(first, "plain"), "SELECT 1 / 0")).containsOnlyNulls();
     assertFails("22012", () -> run(billing, "SELECT 1 / 0"));
+    try (LocalCluster other = LocalCluster.startInSqliteMode(directory, 1)) {
+      assertThat(run(other.createDatabase("heir"), "SELECT 1 / 0")).containsOnlyNulls();
+    }
   }
 
   @Test

@@ -5,13 +5,10 @@ import static dev.lockstep.testkit.placement.Sql.awaitReadyOn;
 import static dev.lockstep.testkit.placement.Sql.in;
 import static dev.lockstep.testkit.placement.Sql.listed;
 import static dev.lockstep.testkit.placement.Sql.run;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.testkit.ProcessCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -28,10 +25,7 @@ final class ManyDatabasesIT {
     try (ProcessCluster cluster =
         ProcessCluster.start(directory, 6, "--election-timeout-millis", "3000")) {
       String first = in(cluster.jdbcUrl(), ProcessCluster.DATABASE);
-      await()
-          .atMost(PATIENCE)
-          .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(() -> assertNewestFormatIsAgreed(cluster));
+      cluster.awaitMembers(PATIENCE, cluster.nodes().toArray(String[]::new));
       run(first, "CREATE DATABASE d0 ON NODES (n2, n1, n3)");
       for (int i = 1; i < 12; i++) {
         run(first, "CREATE DATABASE d" + i);
@@ -54,16 +48,5 @@ final class ManyDatabasesIT {
         writer.close();
       }
     }
-  }
-
-  /** On failure, the leader's {@code format.waitsFor} names the members that it waits for. */
-  private static void assertNewestFormatIsAgreed(ProcessCluster cluster) {
-    List<PeerStatus> statuses =
-        cluster.nodes().stream()
-            .map(node -> cluster.status(node).map(PeerStatus::parse).orElse(PeerStatus.UNKNOWN))
-            .toList();
-    assertThat(statuses)
-        .doesNotContain(PeerStatus.UNKNOWN)
-        .allMatch(status -> status.agreedFormat() == status.format());
   }
 }

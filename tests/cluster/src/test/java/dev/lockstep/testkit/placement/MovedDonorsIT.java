@@ -28,7 +28,7 @@ final class MovedDonorsIT {
   void damagedStateIsFetchedFromNodesThatTheCopyDoesNotKnow() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 5)) {
       String first = in(cluster.jdbcUrl(), "shop");
-      awaitStatus(cluster, "n3", "shop", "format.agreed", format -> Integer.parseInt(format) >= 5);
+      cluster.awaitMembers(PATIENCE, "n1", "n2", "n3", "n4", "n5");
       run(first, "CREATE DATABASE stock ON NODES (n1, n2, n3)");
       run(in(first, "stock"), "CREATE TABLE t (v TEXT); INSERT INTO t VALUES ('old')");
       awaitStatus(cluster, "n3", "stock", "members.version", version -> !version.equals("0"));

@@ -8,10 +8,8 @@ import static dev.lockstep.testkit.placement.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.History;
 import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.node.NodeConfig;
-import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +18,6 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,29 +136,6 @@ final class PlacementIT {
         await().atMost(PATIENCE).until(() -> !Files.exists(replaced));
         billing.verify();
       }
-    }
-  }
-
-  @Test
-  void upgradedClusterReplacesNoCopiesUntilItOptsIn() throws Exception {
-    AtomicInteger format = new AtomicInteger(4);
-    try (LocalCluster cluster =
-        LocalCluster.start(directory, 1, config -> OtherVersion.reading(config, format.get()))) {
-      String first = in(cluster.jdbcUrl(), "shop");
-      run(first, "CREATE TABLE t (v)");
-      cluster.stop("n1");
-      // Version 0.3.0 wrote no history into the node's identity.
-      Path identity = directory.resolve("n1/node.properties");
-      Files.writeString(identity, Files.readString(identity).replaceAll("(?m)^history=.*$", ""));
-      format.set(5);
-      cluster.start("n1");
-      await()
-          .atMost(PATIENCE)
-          .until(() -> History.parse(statusOfN1(cluster, "cluster.history")).beganMillis() > 0);
-
-      assertThat(statusOfN1(cluster, "setting.replaceCopiesAfter")).isEqualTo("off");
-      run(first, "ALTER DATABASE SET replace_copies_after = '2h'");
-      assertThat(statusOfN1(cluster, "setting.replaceCopiesAfter")).isEqualTo("7200s");
     }
   }
 

@@ -42,8 +42,7 @@ final class CounterClient implements Clients.Client {
   private final CounterChecker counter;
 
   CounterClient(String url, boolean standard, CounterChecker counter) throws SQLException {
-    this.connection =
-        (standard ? ClientProfile.RECOMMENDED : ClientProfile.NO_DIALECT).connect(url);
+    this.connection = (standard ? ClientProfile.PLAIN : ClientProfile.SQLITE).connect(url);
     this.standard = standard;
     this.counter = counter;
   }

@@ -1,7 +1,6 @@
 package dev.lockstep.testkit.soak;
 
 import dev.lockstep.testkit.ProcessCluster;
-import dev.lockstep.testkit.history.ClientProfile;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two additional databases, one in each SQL mode, that swap their nodes. The {@link
+ * Two additional databases, one of each kind, that swap their nodes. The {@link
  * SoakCluster#SURVIVOR} always has one of them, so its resources stay level unless a move leaks.
  */
 final class MovingDatabases {
@@ -56,12 +55,14 @@ final class MovingDatabases {
 
   void create() throws SQLException {
     for (String name : NAMES) {
-      place("CREATE DATABASE " + name + " ON NODES " + nodeList(name));
-      if (isStandard(name)) {
-        execute(ClientProfile.RECOMMENDED.url(url(name)), CounterClient.STANDARD_SCHEMA);
-      } else {
-        executeIn(name, CounterClient.SQLITE_SCHEMA);
-      }
+      place(
+          "CREATE DATABASE "
+              + name
+              + (isStandard(name) ? "" : " sql_mode = sqlite")
+              + " ON NODES "
+              + nodeList(name));
+      executeIn(
+          name, isStandard(name) ? CounterClient.STANDARD_SCHEMA : CounterClient.SQLITE_SCHEMA);
       executeIn(name, "CREATE TABLE trap (x text)");
     }
   }

@@ -1,9 +1,9 @@
 package dev.lockstep.testkit.soak;
 
-import static dev.lockstep.testkit.history.ClientProfile.NO_DIALECT;
-import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED;
-import static dev.lockstep.testkit.history.ClientProfile.RECOMMENDED_SERIALIZABLE;
-import static dev.lockstep.testkit.history.ClientProfile.RELEASED_DIALECT;
+import static dev.lockstep.testkit.history.ClientProfile.AUTOSAVING;
+import static dev.lockstep.testkit.history.ClientProfile.CERTIFIED;
+import static dev.lockstep.testkit.history.ClientProfile.PLAIN;
+import static dev.lockstep.testkit.history.ClientProfile.SERIALIZABLE;
 
 import dev.lockstep.jdbc.ChangeFeed;
 import dev.lockstep.replica.ReplicaStatus;
@@ -30,18 +30,16 @@ import java.util.Random;
 /**
  * All clients of a soak test. Most keep their connections for the whole run. The list clients get
  * new lists in each round, so that each history is small and can be checked alone. The first
- * database is in the standard mode, and most of its clients use the recommended URL.
+ * database has PostgreSQL's kind.
  */
 final class SoakApplication implements AutoCloseable {
   private static final int ACCOUNTS = 10;
   private static final int LISTS = 6;
   private static final int KEYS_PER_ROUND = 10;
-  private static final List<ClientProfile> BOTH_LEVELS =
-      List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, RELEASED_DIALECT);
-  private static final List<ClientProfile> SERIALIZABLE =
-      List.of(RECOMMENDED_SERIALIZABLE, RECOMMENDED_SERIALIZABLE, NO_DIALECT);
-  private static final List<ClientProfile> OF_THE_BANK =
-      List.of(RECOMMENDED, RECOMMENDED_SERIALIZABLE, NO_DIALECT);
+  private static final List<ClientProfile> BOTH_LEVELS = List.of(PLAIN, SERIALIZABLE, CERTIFIED);
+  private static final List<ClientProfile> ONLY_SERIALIZABLE =
+      List.of(SERIALIZABLE, SERIALIZABLE, AUTOSAVING);
+  private static final List<ClientProfile> OF_THE_BANK = List.of(PLAIN, SERIALIZABLE, AUTOSAVING);
   private static final List<String> READ_CONSISTENCIES = List.of("process", "session");
   private static final String SCHEMA =
       """
@@ -77,7 +75,7 @@ final class SoakApplication implements AutoCloseable {
     this.report = report;
     random = new Random(options.seed);
     bank = new BankClient.Bank(url, ACCOUNTS, bankClients);
-    migrator = new Migrator(RECOMMENDED.url(url), options.directory.resolve("migrations"), report);
+    migrator = new Migrator(url, options.directory.resolve("migrations"), report);
     tokens = new TokenWorkload(cluster.databases(), cluster.clientNetwork(), report);
   }
 
@@ -101,14 +99,14 @@ final class SoakApplication implements AutoCloseable {
     execute(SCHEMA);
     FeedChecker polled = newFeedChecker("ChangeFeed");
     FeedChecker streamed = newFeedChecker("server-sent events");
-    start(otherClients, "ChangeFeed", () -> new FeedClient(RECOMMENDED.url(url), polled));
+    start(otherClients, "ChangeFeed", () -> new FeedClient(url, polled));
     start(otherClients, "server-sent events", () -> WebPortClient.subscriber(webPorts, streamed));
     CounterChecker webCounter = new CounterChecker("the web port", report);
     start(otherClients, "SQL over HTTP", () -> WebPortClient.writer(webPorts, webCounter));
     for (String consistency : READ_CONSISTENCIES) {
       String name = "the " + consistency + " replica";
       CounterChecker counter = new CounterChecker(name, report);
-      String own = (consistency.equals("process") ? RECOMMENDED : NO_DIALECT).url(url);
+      String own = (consistency.equals("process") ? PLAIN : SERIALIZABLE).url(url);
       start(
           otherClients,
           name,
@@ -146,7 +144,7 @@ final class SoakApplication implements AutoCloseable {
     listClients = new Clients();
     lists = new ListClient.Lists(url, round * KEYS_PER_ROUND, LISTS, listClients);
     // Other checkers, such as Elle, know only one level for a whole history.
-    List<ClientProfile> profiles = round % 2 == 0 ? SERIALIZABLE : BOTH_LEVELS;
+    List<ClientProfile> profiles = round % 2 == 0 ? ONLY_SERIALIZABLE : BOTH_LEVELS;
     for (int i = 0; i < profiles.size(); i++) {
       Random own = new Random(random.nextLong());
       ClientProfile profile = profiles.get(i);

@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +156,6 @@ final class SoakCluster implements AutoCloseable {
 
   void createDatabases() throws SQLException, IOException {
     watch.awaitFirstDatabase();
-    DriverManager.getConnection(url() + "&sqlMode=standard").close();
     databases.create();
     for (String name : DATABASES) {
       databases.executeIn(name, WritePause.SCHEMA);

@@ -7,7 +7,6 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,11 +24,11 @@ final class TokenWorkload implements AutoCloseable {
   private static final int FORMS_IN_SQLITE_MODE = 5;
   private static final List<ClientProfile> STANDARD_PROFILES =
       List.of(
-          ClientProfile.RECOMMENDED,
-          ClientProfile.RECOMMENDED_SERIALIZABLE,
-          ClientProfile.RECOMMENDED,
-          ClientProfile.RELEASED_DIALECT,
-          ClientProfile.NO_DIALECT);
+          ClientProfile.PLAIN,
+          ClientProfile.SERIALIZABLE,
+          ClientProfile.PLAIN,
+          ClientProfile.CERTIFIED,
+          ClientProfile.AUTOSAVING);
 
   private final Clients threads = new Clients();
 
@@ -49,11 +48,7 @@ final class TokenWorkload implements AutoCloseable {
   }
 
   void start(Random random, int rate) throws SQLException {
-    try (Connection connection =
-            ClientProfile.RECOMMENDED.connect(databases.url(MovingDatabases.STANDARD));
-        Statement statement = connection.createStatement()) {
-      statement.execute(WriteForm.schema(true));
-    }
+    databases.executeIn(MovingDatabases.STANDARD, WriteForm.schema(true));
     databases.executeIn(MovingDatabases.SQLITE, WriteForm.schema(false));
     List<WriteForm> forms = new ArrayList<>(List.of(WriteForm.values()));
     Collections.shuffle(forms, random);
@@ -66,7 +61,7 @@ final class TokenWorkload implements AutoCloseable {
     for (WriteForm form : forms) {
       boolean standard = !inSqliteMode.contains(form);
       String database = standard ? MovingDatabases.STANDARD : MovingDatabases.SQLITE;
-      ClientProfile profile = standard ? profiles.next() : ClientProfile.NO_DIALECT;
+      ClientProfile profile = standard ? profiles.next() : ClientProfile.SQLITE;
       report.progress("%s in %s as %s".formatted(SoakReport.words(form), database, profile));
       Random own = new Random(random.nextLong());
       TokenClient client =

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.node.NodeSecurity;
-import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.server.node.Secret;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,20 +18,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes that are started with {@code --sql-mode standard}. */
+/** A database gets its kind and its collation at the founding. */
 @Tag("slow")
-final class InitialSqlModeIT {
+final class FoundedKindIT {
   @TempDir private Path directory;
 
   @Test
-  void firstClientOfANewClusterWithUsersFindsTheModeAndTheCollation() throws Exception {
+  void firstClientOfANewClusterWithUsersFindsTheKindAndTheCollation() throws Exception {
     NodeSecurity users =
         new NodeSecurity(null, new Secret("the-secret-of-the-nodes"), new Secret("a"), true);
     try (LocalCluster cluster =
             LocalCluster.start(
-                directory,
-                3,
-                node -> node.withSecurity(users).withStandardMode(true).withCollation("de-x-icu"));
+                directory, 3, node -> node.withSecurity(users).withCollation("de-x-icu"));
         Connection connection =
             await()
                 .atMost(Duration.ofMinutes(5))
@@ -46,32 +42,20 @@ final class InitialSqlModeIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"CREATE TABLE t (n INT),sqlite", "SELECT 1,standard"})
-  void existingDatabaseIsSwitchedOnlyIfItHasNoTables(String sql, String mode) throws Exception {
-    AtomicBoolean flag = new AtomicBoolean();
+  @CsvSource({"false,sqlite", "true,standard"})
+  void emptyDatabaseKeepsItsKindWhenTheSettingChanges(boolean standard, String kind)
+      throws Exception {
+    AtomicBoolean setting = new AtomicBoolean(standard);
     try (LocalCluster cluster =
-        LocalCluster.start(directory, 1, node -> node.withStandardMode(flag.get()))) {
-      try (Connection connection = connect(cluster);
-          Statement statement = connection.createStatement()) {
-        statement.execute(sql);
-      }
+        LocalCluster.start(directory, 1, node -> node.withStandardMode(setting.get()))) {
+      connect(cluster).close();
       cluster.stop("n1");
-      flag.set(true);
+      setting.set(!standard);
       cluster.start("n1");
 
       try (Connection connection = connect(cluster)) {
-        assertThat(connection.getClientInfo("sqlMode")).isEqualTo(mode);
-        assertThat(cluster.status("n1").values()).containsEntry("setting.sqlModePending", "");
+        assertThat(connection.getClientInfo("sqlMode")).isEqualTo(kind);
       }
-    }
-  }
-
-  @Test
-  void statusShowsASwitchThatWaitsForANewerFormat() throws Exception {
-    try (LocalCluster cluster =
-        LocalCluster.start(
-            directory, 1, node -> OtherVersion.reading(node, 1).withStandardMode(true))) {
-      assertThat(cluster.status("n1").values()).containsEntry("setting.sqlModePending", "standard");
     }
   }
 
