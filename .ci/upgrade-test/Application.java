@@ -71,36 +71,25 @@ final class Application implements AutoCloseable {
   /** The URL that the release's manual recommends. */
   private final String url;
 
-  /** The URL for Hibernate and Liquibase, whose plug-ins do nothing under a dialect. */
-  private final String plugInUrl;
+  /** The URL of a program that is older than the dialect. */
+  private final String plainUrl;
 
   private volatile boolean stopped;
 
   Application(String clusterUrl, Path work) throws Exception {
     long seconds = Await.TIME_MAX.toSeconds();
-    String plain = clusterUrl + "?failoverTimeout=%1$ds&loginTimeout=%1$ds".formatted(seconds);
-    plugInUrl = withFirstKnown(plain, "sqlMode", "standard");
-    url = withFirstKnown(plugInUrl, "dialect", "postgresql15", "postgresql");
+    plainUrl = clusterUrl + "?failoverTimeout=%1$ds&loginTimeout=%1$ds".formatted(seconds);
+    url = plainUrl + "&dialect=postgresql15";
     migrations = new Migrations(work.resolve("migrations"));
   }
 
-  /** Adds a property with the first value that the driver offers for it, if there is any. */
-  private static String withFirstKnown(String url, String name, String... values)
-      throws SQLException {
-    for (DriverPropertyInfo property :
-        DriverManager.getDriver(url).getPropertyInfo(url, new Properties())) {
-      for (String value : values) {
-        if (property.name.equals(name) && List.of(property.choices).contains(value)) {
-          return url + "&" + name + "=" + value;
-        }
-      }
-    }
-    return url;
-  }
+  String url() {
+ return url;
+}
 
-  void start() throws Exception {
-    Connection autocommit = connect();
-    UpgradeTest.progress("driver " + autocommit.getMetaData().getDriverVersion() + " at " + url);
+ void start() throws Exception {
+    Connection autocommit = connect(url);
+    Progress.print("driver " + autocommit.getMetaData().getDriverVersion() + " at " + url);
     execute(
         """
         CREATE TABLE entry (
@@ -110,18 +99,17 @@ final class Application implements AutoCloseable {
         INSERT INTO counter VALUES (1, 0)
         """);
     start("autocommit", token -> insertBoth(autocommit, token));
-    Connection batch = connect();
+    Connection batch = connect(url);
     start("batch", token -> insertBatch(batch, token));
-    for (int i = 0; i < 2; i++) {
-      Connection connection = connect();
+    for (String each : List.of(url, url, plainUrl)) {
+ Connection connection = connect(each);
       connection.setAutoCommit(false);
       start(TRANSACTION, token -> countAndInsert(connection, token));
     }
     SessionFactory hibernate =
         new Configuration()
             .addAnnotatedClass(Entry.class)
-            .setProperty("hibernate.connection.url", plugInUrl)
-            .setProperty("hibernate.dialect", "dev.lockstep.hibernate.LockstepDialect")
+            .setProperty("hibernate.connection.url", url)
             .buildSessionFactory();
     resources.add(hibernate);
     start(
@@ -223,7 +211,7 @@ final class Application implements AutoCloseable {
     String liquibase = tokens.next("liquibase");
     migrations.add(flyway, liquibase);
     Await.until("Flyway", () -> attempt(token -> migrations.runFlyway(url), flyway));
-    Await.until("Liquibase", () -> attempt(token -> migrations.runLiquibase(plugInUrl), liquibase));
+    Await.until("Liquibase", () -> attempt(token -> migrations.runLiquibase(url), liquibase));
   }
 
   /** Waits until each writer has had further writes acknowledged. Throws what a writer threw. */
@@ -271,6 +259,11 @@ final class Application implements AutoCloseable {
     }
   }
 
+  /** Throws unless a copy of the database has all writes. The writers must have ended. */
+  void checkCopy(String copyUrl) throws SQLException {
+    checkRestored(copyUrl, tokens.allAcknowledged());
+  }
+
   private static void checkCounter(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row =
@@ -293,8 +286,8 @@ final class Application implements AutoCloseable {
     }
   }
 
-  private Connection connect() throws SQLException {
-    Connection connection = DriverManager.getConnection(url);
+  private Connection connect(String to) throws SQLException {
+ Connection connection = DriverManager.getConnection(to);
     resources.add(connection);
     return connection;
   }

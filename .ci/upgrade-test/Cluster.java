@@ -22,7 +22,7 @@ final class Cluster implements AutoCloseable {
   /** The exit code of {@code lockstep verify} if a node cannot be compared yet. */
   private static final int NOT_COMPARED = 2;
 
-  private record Result(int exitCode, String output) {}
+  record Result(int exitCode, String output) {}
 
   private final Map<String, Process> processes = new ConcurrentHashMap<>();
   private final Path work;
@@ -34,6 +34,8 @@ final class Cluster implements AutoCloseable {
   /** How many restored clusters have been started. */
   private int restored;
 
+ private boolean hasWebPorts;
+
   Cluster(Path work, int firstPort, Path commandHome) {
     this.work = work;
     this.firstPort = firstPort;
@@ -41,7 +43,12 @@ final class Cluster implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
-  String url() {
+  /** Lets the nodes that start from now on open a web port, which the oldest releases lack. */
+ void openWebPorts() {
+ hasWebPorts = true;
+ }
+
+ String url() {
     return url(DATABASE);
   }
 
@@ -59,6 +66,7 @@ final class Cluster implements AutoCloseable {
     for (String node : NODES) {
       requireFree(port(node));
       requireFree(peerPort(node));
+requireFree(webPort(node));
     }
     for (String node : NODES) {
       launch(node, home);
@@ -87,10 +95,7 @@ final class Cluster implements AutoCloseable {
         NODES.stream()
             .map(each -> each + "=" + HOST + ":" + peerPort(each) + ":" + port(each))
             .collect(Collectors.joining(","));
-    launch(
-        node,
-        program(
-            home,
+    List<String> arguments = new ArrayList<>(List.of(
             "start",
             "--cluster=upgrade",
             "--members=" + members,
@@ -102,6 +107,10 @@ final class Cluster implements AutoCloseable {
             "--snapshot-entries=200",
             // On a busy machine, a shorter timeout causes one election after another.
             "--election-timeout-millis=3000"));
+    if (hasWebPorts) {
+ arguments.add("--web-port=" + webPort(node));
+ }
+ launch(node, program(home, arguments.toArray(String[]::new)));
   }
 
   private void launch(String node, ProcessBuilder program) throws IOException {
@@ -115,7 +124,7 @@ final class Cluster implements AutoCloseable {
   }
 
   void backUp(Path home, Path file) throws Exception {
-    requireSuccess("lockstep backup", run(home, "backup", address(NODES.get(0)), file.toString()));
+    require(home, "backup", address(NODES.get(0)), file.toString());
   }
 
   /**
@@ -128,7 +137,7 @@ final class Cluster implements AutoCloseable {
     for (String running : List.copyOf(processes.keySet())) {
       stop(running);
     }
-    int port = firstPort + 2 * NODES.size() + restored;
+    int port = firstPort + 3 * NODES.size() + restored;
     requireFree(port);
     String node = "restored" + ++restored;
     String data = "--data=" + work.resolve(node);
@@ -136,7 +145,7 @@ final class Cluster implements AutoCloseable {
     List<String> restore = new ArrayList<>(List.of("restore"));
     restore.addAll(source);
     restore.addAll(List.of(data, "--cluster=" + node, "--node=" + node, address));
-    requireSuccess(String.join(" ", restore), command(restore.toArray(String[]::new)));
+    require(commandHome, restore.toArray(String[]::new));
     launch(node, program(commandHome, "start", data));
     awaitPort(node, port);
     return "jdbc:lockstep://" + HOST + ":" + port + "/" + DATABASE;
@@ -203,7 +212,7 @@ final class Cluster implements AutoCloseable {
         () -> {
           Result result = command("verify", address(NODES.get(0)));
           if (result.exitCode() == NOT_COMPARED) {
-            UpgradeTest.progress("not compared yet: " + result.output());
+            Progress.print("not compared yet: " + result.output());
           } else if (result.exitCode() != 0) {
             throw new AssertionError("lockstep verify: " + result.output());
           }
@@ -216,15 +225,16 @@ final class Cluster implements AutoCloseable {
     return status.containsKey("format") && status.get("format").equals(status.get("format.agreed"));
   }
 
-  /** Runs statements with the new program's shell, and its dialect. */
-  void execute(String database, String sql) throws Exception {
-    String url = url(database) + "?dialect=postgresql15&sqlMode=standard&loginTimeout=10m";
-    requireSuccess(sql, command("sql", url, "-c", sql));
+  /** Runs a statement with the new program's shell. */
+  Result sql(String url, String sql) throws Exception {
+    return command("sql", url, "-c", sql);
   }
 
-  private static void requireSuccess(String what, Result result) {
+  /** Runs a command of either program, which must succeed. */
+  void require(Path home, String... arguments) throws Exception {
+    Result result = run(home, arguments);
     if (result.exitCode() != 0) {
-      throw new AssertionError(what + ": " + result.output());
+      throw new AssertionError("lockstep " + String.join(" ", arguments) + ": " + result.output());
     }
   }
 
@@ -274,6 +284,14 @@ final class Cluster implements AutoCloseable {
 
   private int peerPort(String node) {
     return port(node) + NODES.size();
+  }
+
+  private int webPort(String node) {
+    return peerPort(node) + NODES.size();
+  }
+
+  String webUrl(String node) {
+    return "http://" + HOST + ":" + webPort(node);
   }
 
   private String address(String node) {

@@ -47,7 +47,7 @@ final class Restores {
     for (Restore restore : restores) {
       String url = cluster.replaceByRestored(restore.source());
       application.checkRestored(url, restore.acknowledged());
-      UpgradeTest.progress(
+      Progress.print(
           "restored %s: exactly its %d writes"
               .formatted(restore.name(), restore.acknowledged().size()));
     }

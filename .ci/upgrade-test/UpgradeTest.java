@@ -4,18 +4,18 @@ import java.util.logging.Logger;
 
 /**
  * Upgrades a cluster node by node under load. After each step the application writes and migrates,
- * and the rows and replicas are checked. At the end, the new version restores a backup and the
+ * and the rows, the replicas and the {@link Companions} are checked. At the end, the new version restores a backup and the
  * archive. {@code .ci/upgrade} starts this program.
  */
 public final class UpgradeTest {
-  private static final long START_NANOS = System.nanoTime();
-
   private final Cluster cluster;
   private final Application application;
-  private final Restores restores;
+  private final Companions companions;
+ private final Restores restores;
   private final Path newHome;
 
-  private UpgradeTest(Cluster cluster, Application application, Path newHome) {
+  private UpgradeTest(Cluster cluster, Application application, Companions companions, Path newHome) {
+ this.companions = companions;
     this.cluster = cluster;
     this.application = application;
     this.restores = new Restores(cluster, application);
@@ -30,36 +30,36 @@ public final class UpgradeTest {
     // The libraries log each conflict. Other errors reach this class as exceptions.
     Logger.getLogger("").setLevel(Level.OFF);
     System.setProperty("slf4j.internal.verbosity", "ERROR");
-    try (Cluster cluster = new Cluster(work, Integer.parseInt(arguments[3]), newHome)) {
-      progress("from " + cluster.versionOf(oldHome));
-      progress("to " + cluster.versionOf(newHome));
-      cluster.found(oldHome);
-      try (Application application = new Application(cluster.url(), work)) {
-        application.start();
-        if (Boolean.parseBoolean(arguments[4])) {
-          application.corrupt();
+    Progress.runAndExit(arguments[0], () -> {
+      try (Cluster cluster = new Cluster(work, Integer.parseInt(arguments[3]), newHome)) {
+        Progress.print("from " + cluster.versionOf(oldHome));
+        Progress.print("to " + cluster.versionOf(newHome));
+        cluster.openWebPorts();
+        cluster.found(oldHome);
+        Await.until("the release's data format", cluster::hasNewFormat);
+        try (Application application = new Application(cluster.url(), work);
+            Companions companions = new Companions(cluster, application.url(), work)) {
+          application.start();
+          if (Boolean.parseBoolean(arguments[4])) {
+            application.corrupt();
+          }
+          new UpgradeTest(cluster, application, companions, newHome).run(oldHome, work.resolve("backup.db"));
         }
-        new UpgradeTest(cluster, application, newHome).run(oldHome, work.resolve("backup.db"));
       }
-    } catch (Exception | AssertionError e) {
-      e.printStackTrace(System.out);
-      progress("FAILED. The nodes' logs and data are in " + work);
-      System.exit(1);
-    }
-    progress("PASSED");
-    System.exit(0);
+    });
   }
 
   private void run(Path oldHome, Path backup) throws Exception {
     checkWithLeader("n3", "three old nodes");
+ companions.checkWebPort("an old leader", "n3");
     restores.addBackup(oldHome, backup);
     application.awaitWrites();
     restores.addMoment("before the upgrade");
     upgrade("n1");
     checkWithLeader("n3", "an old leader and one new follower");
-    // Version 0.1.0 must not lead two newer nodes, so a new node takes over now.
     checkWithLeader("n1", "a new leader and two old followers");
-    restores.addMoment("during the upgrade");
+    companions.checkWebPort("a new leader", "n3");
+ restores.addMoment("during the upgrade");
     upgrade("n2");
     checkWithLeader("n1", "a new leader and one old follower");
     upgrade("n3");
@@ -67,18 +67,20 @@ public final class UpgradeTest {
     checkWithLeader("n1", "three new nodes in format " + cluster.status("n1").get("format"));
     restores.addMoment("after the upgrade");
 
-    progress("kill the leader, and start it again");
+    Progress.print("kill the leader, and start it again");
     cluster.kill("n1");
     application.awaitWrites();
     cluster.start("n1", newHome);
     application.finish();
     cluster.verify();
-    progress(application.check());
-    restores.checkAll();
+    Progress.print(application.check());
+    companions.checkReplicaAndKafka("after the failover");
+ application.checkCopy(cluster.url(companions.dumpAndImport(oldHome)));
+ restores.checkAll();
   }
 
   private void upgrade(String node) throws Exception {
-    progress("upgrade " + node);
+    Progress.print("upgrade " + node);
     cluster.stop(node);
     application.awaitWrites();
     cluster.start(node, newHome);
@@ -97,11 +99,7 @@ public final class UpgradeTest {
         });
     String counts = application.check();
     cluster.verify();
-    progress(stage + ": " + counts);
-  }
-
-  static void progress(String line) {
-    long seconds = (System.nanoTime() - START_NANOS) / 1_000_000_000;
-    System.out.printf("%3d:%02d  %s%n", seconds / 60, seconds % 60, line);
+    Progress.print(stage + ": " + counts);
+ companions.checkReplicaAndKafka(stage);
   }
 }
