@@ -33,6 +33,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A blocking client of one node, close to the wire. For one thread. */
 public final class ProtocolClient implements AutoCloseable {
@@ -119,11 +121,24 @@ public final class ProtocolClient implements AutoCloseable {
     return in.read() < 0;
   }
 
-  /** Sends a request and waits for its answer; pushed topologies are passed over. */
+  /**
+   * Sends a request and waits for its answer; pushed topologies are passed over. Like a driver,
+   * asks again while the database is being founded.
+   */
   public ServerMessage ask(ClientMessage message) throws IOException {
-    int id = ++lastRequestId;
-    send(id, message);
-    return answerTo(id);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+    while (true) {
+      int id = ++lastRequestId;
+      send(id, message);
+      ServerMessage answer = answerTo(id);
+      if (!(answer instanceof ServerMessage.Failure failure)
+          || !failure.message().contains("waits for the founding")
+          || message instanceof Hello
+          || System.nanoTime() - deadline > 0) {
+        return answer;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
   }
 
   public ServerMessage answerTo(int id) throws IOException {

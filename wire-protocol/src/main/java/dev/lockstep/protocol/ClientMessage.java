@@ -100,6 +100,13 @@ public sealed interface ClientMessage extends Message
     /** The property in which a returning client repeats the cluster id of its first Welcome. */
     public static final String KNOWN_CLUSTER = "knownCluster";
 
+    /**
+     * The property with the {@link ServerMessage.Welcome#connectionKey} of an open connection to
+     * the same node. It replaces the login, whose password may have changed since. The new
+     * connection can then only cancel requests and renew sessions.
+     */
+    public static final String BESIDE = "beside";
+
     public Hello {
       properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     }

@@ -193,6 +193,11 @@ public sealed interface ServerMessage extends Message
           false);
     }
 
+    /** Returns the secret for {@link ClientMessage.Hello#BESIDE}. */
+    public String connectionKey() {
+      return connection + ":" + cancelKey;
+    }
+
     @Override
     public MessageType type() {
       return MessageType.WELCOME;

@@ -2,6 +2,7 @@ package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.OpenConnection;
+import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.OpenConnections;
 import dev.lockstep.server.transaction.TransactionView;
 import java.util.ArrayList;
@@ -123,6 +124,20 @@ final class Conversations implements OpenConnections {
     conversations.forEach((number, conversation) ->
         conversation.calls().latestTransactionId().ifPresent(id -> connections.put(id, number)));
     return connections;
+  }
+
+  /** Returns the client of the open connection that has this key, or null. */
+  Caller ownerOf(String key) {
+    if (key == null) {
+      return null;
+    }
+    try {
+      String[] parts = key.split(":", 2);
+      DatabaseConversation owner = conversations.get(Long.parseLong(parts[0]));
+      return owner == null || parts.length < 2 ? null : owner.callerFor(Long.parseLong(parts[1]));
+    } catch (NumberFormatException e) {
+      return null;
+    }
   }
 
   void cancel(ClientMessage.Cancel cancel) {

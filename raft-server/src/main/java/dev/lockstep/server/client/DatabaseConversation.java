@@ -12,6 +12,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.access.LoginOptions;
+import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
@@ -41,6 +42,7 @@ final class DatabaseConversation implements Conversation {
   private final Calls calls;
   private final ClientConnection connection;
   private final Hello hello;
+  private final Caller caller;
   private final Supplier<ServerPush.FeedMoved> feed;
   private final long id;
   private final long cancelKey;
@@ -81,6 +83,7 @@ final class DatabaseConversation implements Conversation {
       Calls calls,
       ClientConnection connection,
       Hello hello,
+      Caller caller,
       Supplier<ServerPush.FeedMoved> feed,
       long id,
       long cancelKey) {
@@ -88,6 +91,7 @@ final class DatabaseConversation implements Conversation {
     this.calls = calls;
     this.connection = connection;
     this.hello = hello;
+    this.caller = caller;
     this.feed = feed;
     this.id = id;
     this.cancelKey = cancelKey;
@@ -325,6 +329,14 @@ final class DatabaseConversation implements Conversation {
   }
 
   // ---- from any thread
+
+  /**
+   * Returns the client if the cancel key matches, or else null. A login does not outlast its
+   * connection, so a connection that has none of its own passes none on.
+   */
+  Caller callerFor(long key) {
+    return key == cancelKey && !ended && !caller.isBeside() ? caller : null;
+  }
 
   /** Cancels the current request if the cancel key matches. */
   void cancel(long key) {

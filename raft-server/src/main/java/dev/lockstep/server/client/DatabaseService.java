@@ -1,23 +1,14 @@
 package dev.lockstep.server.client;
 
 import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.FailureKind;
-import dev.lockstep.protocol.Frame;
-import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.maintenance.AutoAnalyze;
 import dev.lockstep.server.maintenance.FeedRetention;
 import dev.lockstep.server.metrics.Measurements;
-import dev.lockstep.server.query.Caller;
-import dev.lockstep.server.query.ClientMode;
-import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.Freshness;
-import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.query.SystemTables;
@@ -26,20 +17,15 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
-import dev.lockstep.server.request.ServiceOptions;
-import dev.lockstep.server.request.ServingGate;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.share.Resource;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,9 +50,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final SlowStatements slow;
   private final Conversations conversations = new Conversations();
   private final SharedComponents shared;
-  private final Logins logins;
-  private final AtomicLong lastConnection = new AtomicLong();
-  private final SecureRandom random = new SecureRandom();
+  private final Reception reception;
   private final Future<?> sweeper;
 
   /**
@@ -105,7 +89,6 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     this.slow =
         new SlowStatements(
             database, workers, limits.slowStatementMillis(), limits.slowStatementParameters());
-    this.logins = new Logins(database, measurements, database.options().login());
     WaitingQueries waiting = new WaitingQueries(database, workers);
     replica.addListener(waiting);
     this.shared =
@@ -125,7 +108,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             new Semaphore(STATE_COPIES_MAX),
             new AnsweredRequests(measurements, slow, statistics),
             CrashGuard.open(database, others));
-
+    this.reception = new Reception(shared, measurements);
     this.sweeper =
         RepeatedTask.schedule(
             database.timer(),
@@ -134,115 +117,13 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             this::sweep);
     if (database.isFirst()) {
       FirstAdministrator.await(
-          database, new InternalClient(database.timer(), this::internalConversation));
+          database, new InternalClient(database.timer(), reception::internalConversation));
     }
-  }
-
-  private Conversation internalConversation(ClientConnection connection) {
-    ClientMessage.Hello hello =
-        new ClientMessage.Hello(Frame.VERSION, Frame.VERSION, database.name(), "", Map.of());
-    return letIn(connection, hello, Caller.NODE, "").conversation();
   }
 
   @Override
   public Greeting greet(ClientConnection connection, ClientMessage.Hello hello) {
-    if (hello.versionMin() > Frame.VERSION || hello.versionMax() < Frame.OLDEST_VERSION) {
-      return refusal(
-          FailureKind.PROTOCOL, SqlState.PROTOCOL_VIOLATION.code(), versionsDiffer(hello));
-    }
-    return logins.begin(
-        connection, hello, (caller, proof) -> letIn(connection, hello, caller, proof));
-  }
-
-  /**
-   * Returns the error message for a client that has no protocol version in common with this node.
-   * The message does not reveal the node's Lockstep release, because the client has not logged in
-   * yet.
-   */
-  private static String versionsDiffer(ClientMessage.Hello hello) {
-    return "this node speaks versions "
-        + Frame.OLDEST_VERSION
-        + " to "
-        + Frame.VERSION
-        + " of the protocol, the client "
-        + hello.versionMin()
-        + " to "
-        + hello.versionMax()
-        + (hello.versionMin() > Frame.VERSION
-            ? ": upgrade the nodes, or use an older driver"
-            : ": use a driver of release 0.5.0 or later");
-  }
-
-  private Greeting letIn(
-      ClientConnection connection, ClientMessage.Hello hello, Caller caller, String proof) {
-    ServiceOptions options = database.options();
-    // Connections for status and cancel requests name no database.
-    if (!hello.database().isEmpty() && !hello.database().equals(options.database())) {
-      return refusal(
-          FailureKind.UNAVAILABLE,
-          SqlState.INVALID_CATALOG_NAME.code(),
-          "database \""
-              + hello.database()
-              + "\" does not exist; this cluster keeps \""
-              + options.database()
-              + "\"");
-    }
-    ServerMessage.Failure closed =
-        ClientMode.isOfDriver(hello) ? ServingGate.refusal(database) : null;
-    if (closed != null) {
-      // A driver goes on searching only if a refusal names nodes to try.
-      return Greeting.refusal(
-          new ServerMessage.Failure(
-              closed.kind(), closed.sqlState(), 0, closed.message(), 0, 0, database.topology()));
-    }
-    ClientTraits traits;
-    try {
-      traits = new ClientTraits(database, hello, caller);
-    } catch (ProtocolException e) {
-      return refusal(
-          FailureKind.STATEMENT,
-          SqlState.INVALID_TIME_ZONE.code(),
-          "the property "
-              + ZoneOffsets.PROPERTY
-              + " is no time zone, or a setting is too large: "
-              + e.getMessage());
-    }
-    long id = lastConnection.incrementAndGet();
-    long cancelKey = random.nextLong();
-    ClientMode mode = new ClientMode(database, hello);
-    Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
-    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, traits);
-    DatabaseConversation conversation =
-        new DatabaseConversation(
-            shared,
-            calls,
-            connection,
-            hello,
-            FeedAnnouncements.of(hello, database.replica().feedProgress(), permissions),
-            id,
-            cancelKey);
-    conversations.add(conversation);
-    return new Greeting(
-        new ServerMessage.Welcome(
-            Math.min(hello.versionMax(), Frame.VERSION),
-            options.nodeId(),
-            options.clusterId(),
-            options.productVersion(),
-            options.sqliteVersion(),
-            id,
-            cancelKey,
-            database.topology(),
-            proof,
-            mode.welcomed().standardMode(),
-            database.membership().history(),
-            mode.welcomed().forClients()),
-        conversation,
-        null,
-        null);
-  }
-
-  private static Greeting refusal(FailureKind kind, String sqlState, String message) {
-    return Greeting.refusal(new ServerMessage.Failure(kind, sqlState, message));
+    return reception.greet(connection, hello);
   }
 
   @Override

@@ -9,7 +9,6 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
-import java.util.function.BooleanSupplier;
 
 /**
  * Tracks which SQL mode a client was told about, and whether the client supports the standard mode.
@@ -22,16 +21,9 @@ public final class ClientMode {
   private final DatabaseSettings welcomed;
   private final boolean isDriver;
   private final boolean supportsStandard;
-  private final BooleanSupplier awaitsSwitch;
 
   public ClientMode(ServedDatabase database, ClientMessage.Hello hello) {
-    this(database, hello, () -> false);
-  }
-
-  public ClientMode(
-      ServedDatabase database, ClientMessage.Hello hello, BooleanSupplier awaitsSwitch) {
     this.database = database;
-    this.awaitsSwitch = awaitsSwitch;
     this.welcomed = database.replica().settings();
     this.isDriver = isOfDriver(hello);
     this.supportsStandard = !"false".equals(hello.properties().get(SqlModes.SUPPORTS_STANDARD));
@@ -47,10 +39,6 @@ public final class ClientMode {
     return welcomed;
   }
 
-  public boolean welcomedAsStandard() {
-    return welcomed.standardMode();
-  }
-
   private boolean isStandard() {
     return database.replica().settings().standardMode();
   }
@@ -62,11 +50,7 @@ public final class ClientMode {
   Failure reconnection(ClientMessage message) {
     boolean hasSql =
         message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
-    return hasSql
-            && (awaitsSwitch.getAsBoolean()
-                || (isDriver && welcomed.standardMode() != isStandard()))
-        ? RECONNECT
-        : null;
+    return hasSql && isDriver && welcomed.standardMode() != isStandard() ? RECONNECT : null;
   }
 
   /**

@@ -141,7 +141,7 @@ public final class ClientTraits {
 
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
-    return PlanCommands.of(plan, maxRows, session(plan.settings()), database.replica().format());
+    return PlanCommands.of(plan, maxRows, session(plan.settings()));
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

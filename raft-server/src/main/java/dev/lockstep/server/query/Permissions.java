@@ -37,6 +37,10 @@ public final class Permissions {
   private static final Set<MessageType> OF_THE_CLUSTER =
       EnumSet.of(MessageType.DIAGNOSE, MessageType.CHANGE_MEMBER, MessageType.UPLOAD);
 
+  /** The requests of a connection that has no login of its own. */
+  private static final Set<MessageType> BESIDE =
+      EnumSet.of(MessageType.CANCEL, MessageType.RENEW_SESSION, MessageType.PING);
+
   private final ServedDatabase database;
   private final Caller caller;
   private final String peer;
@@ -159,6 +163,9 @@ public final class Permissions {
           FailureKind.UNAVAILABLE,
           SqlState.INVALID_AUTHORIZATION.code(),
           hasPassword() ? "the user is gone: log in again" : "the cluster has users now: log in");
+    }
+    if (caller.isBeside() && !BESIDE.contains(message.type())) {
+      return Failures.statement(SqlState.INVALID_AUTHORIZATION, message.type() + " needs a login");
     }
     if (isOfUser() && !database.isFirst() && OF_THE_CLUSTER.contains(message.type())) {
       String why = message.type() + " is for administrators of the first database";

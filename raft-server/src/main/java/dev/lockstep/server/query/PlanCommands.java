@@ -23,8 +23,7 @@ final class PlanCommands {
    *
    * @param session the client's session, of which each statement gets what it can read
    */
-  static List<StatementCommand> of(
-      Plan plan, long maxRows, SessionContext session, int agreedFormat) {
+  static List<StatementCommand> of(Plan plan, long maxRows, SessionContext session) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts = Limits.STATEMENTS_MAX - requiredCount(statements);
@@ -38,7 +37,7 @@ final class PlanCommands {
                   maxRows,
                   neededBy(statement.analyzed(), session, definesSettingReader))
               .withPlain(statement.analyzed().plain());
-      commands.add(command.withTableDigest(statement.tableDigest(), agreedFormat));
+      commands.add(command.withTableDigest(statement.tableDigest()));
       for (String update : statement.textUpdates()) {
         if (ObjectTable.isUpdate(update) || roomForTexts-- > 0) {
           commands.add(

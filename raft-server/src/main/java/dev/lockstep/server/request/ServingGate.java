@@ -1,6 +1,8 @@
 package dev.lockstep.server.request;
 
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.sql.runtime.error.SqlState;
 
 /**
  * Keeps SQL away from a database that is not founded yet, or whose members have not agreed on a
@@ -17,23 +19,33 @@ public final class ServingGate {
     return database.replica().format() >= FORMAT_MIN;
   }
 
-  /** Returns null if the gate is open. A driver waits, and tries other nodes meanwhile. */
+  /** Returns null if the gate is open. A driver waits, and tries the other members meanwhile. */
   public static Failure refusal(ServedDatabase database) {
     if (isOpen(database)) {
       return null;
     }
-    String node = "node " + database.options().nodeId();
-    if (database.replica().lastClockMillis() == 0) {
-      return Failures.unavailable(
-          node + " waits for the founding of the database, which needs a majority of the members");
+    // A driver whose greeting is refused goes on only if the failure names members to try.
+    return new Failure(
+        FailureKind.UNAVAILABLE,
+        SqlState.CANNOT_CONNECT_NOW.code(),
+        0,
+        "node " + database.options().nodeId() + " " + reason(database),
+        0,
+        0,
+        database.topology());
+  }
+
+  private static String reason(ServedDatabase database) {
+    if (!database.replica().isFounded()) {
+      return "waits for the founding of the database, which needs a majority of the members";
     }
-    String holders = "";
-    return Failures.unavailable(
-        "%s has the database in format %d, and serves from format %d on: upgrade or remove %s, or go back to the earlier version"
-            .formatted(
-                node,
-                database.replica().format(),
-                FORMAT_MIN,
-                holders.isEmpty() ? "the members that 'lockstep status' names" : holders));
+    // Only the leader asks the members for their formats.
+    String holders = database.membership().formatWaitsFor();
+    return ("has the database in format %d, and serves from format %d on: upgrade or remove %s, or"
+            + " go back to the earlier version")
+        .formatted(
+            database.replica().format(),
+            FORMAT_MIN,
+            holders.isEmpty() ? "the members that 'lockstep status' names" : holders);
   }
 }

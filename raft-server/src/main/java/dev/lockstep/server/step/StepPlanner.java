@@ -282,8 +282,7 @@ final class StepPlanner {
       return null;
     }
     schema.dependOnKey(insert.keyDigest());
-    StatementCommand command =
-        commands.get(0).withTableDigest(insert.keyDigest(), database.replica().format());
+    StatementCommand command = commands.get(0).withTableDigest(insert.keyDigest());
     return new KeyedStep(command, insert, given, serial.takesKeysOf(insert.table()));
   }
 

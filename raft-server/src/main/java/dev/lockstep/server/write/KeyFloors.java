@@ -172,9 +172,7 @@ final class KeyFloors {
       long floor = keys.draw(insert.floored().table(), insert.keys());
       if (floor > 0) {
         StatementCommand statement =
-            statements
-                .get(insert.index())
-                .withTableDigest(insert.floored().keyDigest(), database.replica().format());
+            statements.get(insert.index()).withTableDigest(insert.floored().keyDigest());
 
         statements.set(
             insert.index(), statement.withCall(insert.withFloor(statement.call(), floor)));

@@ -17,7 +17,6 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionRequest.Commit;
 import dev.lockstep.server.ProtocolClient;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.TestNodes;
 import java.nio.file.Path;
@@ -58,12 +57,6 @@ final class OneOutcomeIT {
   static void start() throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
     await().atMost(PATIENCE).until(() -> node.status().leads());
-    // Before that, writes without an end are not ended.
-    await()
-        .atMost(PATIENCE)
-        .until(() ->
-            String.valueOf(Command.FORMAT_VERSION)
-                .equals(node.status().values().get("format.agreed")));
   }
 
   @AfterAll
@@ -334,11 +327,6 @@ final class OneOutcomeIT {
 
   @Test
   void aNamedLockIsNotToBeHadWithMoreThanEveryWriteMayTake() throws Exception {
-    await()
-        .atMost(PATIENCE)
-        .until(() ->
-            String.valueOf(Command.FORMAT_VERSION)
-                .equals(node.status().values().get("format.agreed")));
     try (ProtocolClient client = connect();
         ProtocolClient other = connect()) {
       failed(client.execute("SELECT lockstep_lock('job', 0), (" + SLOW + ")"), "54001");

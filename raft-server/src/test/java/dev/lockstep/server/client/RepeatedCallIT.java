@@ -5,20 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage.Cancel;
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ClientMessage.Hello;
-import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.server.ProtocolClient;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.TestNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,15 +38,6 @@ final class RepeatedCallIT {
         FOR i IN 1..2147483647 LOOP FOR j IN 1..2147483647 LOOP END LOOP; END LOOP; END $$
       """;
 
-  /** A client of 0.4.0 would get no steps for an EXECUTE. */
-  private static final Hello HELLO =
-      new Hello(
-          Frame.VERSION,
-          Frame.VERSION,
-          TestNodes.DATABASE,
-          "test",
-          Map.of(SessionSettings.PROPERTY_PREFIX + SessionSettings.REAL_SCHEMAS, "on"));
-
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static LockstepNode node;
@@ -59,15 +45,9 @@ final class RepeatedCallIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    String format = String.valueOf(Command.FORMAT_VERSION);
-    await()
-        .atMost(PATIENCE)
-        .until(() ->
-            node.status().leads() && format.equals(node.status().values().get("format.agreed")));
-    for (String sql : List.of("ALTER DATABASE SET sql_mode = standard", SCHEMA)) {
-      try (ProtocolClient client = connect()) {
-        assertThat(client.execute(sql)).isInstanceOf(Executed.class);
-      }
+    await().atMost(PATIENCE).until(() -> node.status().leads());
+    try (ProtocolClient client = connect()) {
+      assertThat(client.execute(SCHEMA)).isInstanceOf(Executed.class);
     }
   }
 
@@ -119,7 +99,7 @@ final class RepeatedCallIT {
     try (ProtocolClient client = connect();
         ProtocolClient other = new ProtocolClient(node.clientPort());
         ProtocolClient canceller = ProtocolClient.connect(node.clientPort(), "")) {
-      ServerMessage.Welcome welcome = (ServerMessage.Welcome) other.ask(HELLO);
+      ServerMessage.Welcome welcome = other.hello(TestNodes.DATABASE);
       Execute endless = client.call("CALL spin()").sequence(1).build();
       client.send(77, endless);
       await().atMost(PATIENCE).until(RepeatedCallIT::runsSteps);
@@ -146,7 +126,7 @@ final class RepeatedCallIT {
 
   private static ProtocolClient connect() throws Exception {
     ProtocolClient client = new ProtocolClient(node.clientPort());
-    client.ask(HELLO);
+    client.hello(TestNodes.DATABASE);
     client.openSession();
     return client;
   }
