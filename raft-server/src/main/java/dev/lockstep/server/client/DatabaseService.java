@@ -51,6 +51,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final Conversations conversations = new Conversations();
   private final SharedComponents shared;
   private final Reception reception;
+  private final DefinitionMigrator migrator;
   private final Future<?> sweeper;
 
   /**
@@ -109,6 +110,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             new AnsweredRequests(measurements, slow, statistics),
             CrashGuard.open(database, others));
     this.reception = new Reception(shared, measurements);
+    InternalClient client = new InternalClient(database.timer(), reception::internalConversation);
+    this.migrator = new DefinitionMigrator(database, workers, client);
     this.sweeper =
         RepeatedTask.schedule(
             database.timer(),
@@ -116,8 +119,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             "the periodic check of connections and transactions",
             this::sweep);
     if (database.isFirst()) {
-      FirstAdministrator.await(
-          database, new InternalClient(database.timer(), reception::internalConversation));
+      FirstAdministrator.await(database, client);
     }
   }
 
@@ -149,6 +151,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     shared.crashes().describe(values);
     writes.describe(values);
     feeds.describe(values);
+    migrator.describe(values);
     values.put(
         "setting.cascadingDrop", database.replica().settings().cascadingDrop() ? "on" : "off");
     values.put(
@@ -210,6 +213,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       writes.sweep(now);
       autoAnalyze.sweep(now);
       feeds.sweep(now);
+      migrator.sweep(now);
       // This method runs twice a second. Reset the slow-statement log's per-second rate limit only
       // on every other run.
       secondHalf = !secondHalf;

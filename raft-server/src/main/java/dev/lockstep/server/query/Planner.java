@@ -74,7 +74,7 @@ public final class Planner {
                 chosen.sql().equals(statement.sql())
                     ? bound
                     : new StatementCall(chosen.sql(), bound.parameterRows()),
-                zone != null && zone.isUtc() ? UtcDefinitions.withoutWarnings(chosen) : chosen,
+                checkedIn(zone, chosen, i),
                 analyses.get(i).tableDigests().getOrDefault(each.sql(), 0),
                 analyses.get(i).textUpdates().getOrDefault(index++, List.of())));
       }
@@ -88,6 +88,16 @@ public final class Planner {
         schemaDigest(analyses),
         catalogDigest(analyses),
         execute.settings());
+  }
+
+  /** Refuses a statement that uses a definition which ignores the session's time zone. */
+  private static AnalyzedStatement checkedIn(
+      SessionZone zone, AnalyzedStatement statement, int call) throws RefusedException {
+    try {
+      return UtcDefinitions.checked(statement, zone == null || zone.isUtc());
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, call));
+    }
   }
 
   /**
