@@ -75,7 +75,7 @@ public final class Confirmations {
 
   /** Returns a client's write with the mark that it needs, if any. */
   public byte[] mark(byte[] entry) {
-    return marking == null || writer.format() < FirstFormat.MARKS
+    return marking == null
         ? entry
         : marking.prepare(entry, writer.members().members(), writer.settings().confirmAllWrites());
   }

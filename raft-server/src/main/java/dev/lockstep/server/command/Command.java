@@ -34,7 +34,7 @@ public sealed interface Command
    * The newest log format that this code can read. The cluster switches to a format once all
    * members can read it ({@link RaiseFormat}); until then, no entry may use that format.
    */
-  int FORMAT_VERSION = 7;
+  int FORMAT_VERSION = FirstFormat.NEWEST;
 
   /**
    * The maximum size of an encoded command. It is large enough for any request that fits in a frame

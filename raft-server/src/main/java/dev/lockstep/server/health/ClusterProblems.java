@@ -1,5 +1,6 @@
 package dev.lockstep.server.health;
 
+import dev.lockstep.server.request.ServingGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -82,13 +83,24 @@ final class ClusterProblems {
         holding.add(member.id() + " runs " + member.text("version.lockstep"));
       }
     }
-    if (newest > agreed && !holding.isEmpty()) {
+    if (newest <= agreed || holding.isEmpty()) {
+      return;
+    }
+    String holders = String.join(", ", holding);
+    if (agreed >= ServingGate.FORMAT_MIN) {
       scope.add(
           ProblemKind.FORMAT_HELD_BACK,
           "",
           "Features of format %d are not available, and the cluster stays at format %d, until all nodes can read it: %s."
-              .formatted(newest, agreed, String.join(", ", holding)),
+              .formatted(newest, agreed, holders),
           "Upgrade and start them, or remove them.");
+    } else if (members.stream().anyMatch(member -> member.number("applied.index") > 0)) {
+      scope.add(
+          ProblemKind.FORMAT_TOO_OLD,
+          "",
+          "No SQL is served in format %d, and the cluster stays there until all nodes can read a newer one: %s."
+              .formatted(agreed, holders),
+          "Upgrade and start them, remove them, or go back to the earlier version.");
     }
   }
 }

@@ -13,6 +13,7 @@ public enum ProblemKind {
   WRITES_AT_RISK(Severity.CRITICAL, "operations/MONITORING.md#copies-that-are-set-aside"),
   NO_MAJORITY(Severity.CRITICAL, "operations/runbooks/NO-LEADER.md"),
   NO_LEADER(Severity.CRITICAL, "operations/runbooks/NO-LEADER.md"),
+  FORMAT_TOO_OLD(Severity.CRITICAL, "operations/UPGRADING.md#data-formats"),
   COPIES_DIFFER(Severity.CRITICAL, "operations/runbooks/NODES-DIFFER.md#no-majority-agrees"),
   COPY_OUT_OF_SERVICE(Severity.CRITICAL, "operations/runbooks/NODE-DOWN.md"),
   COPY_STUCK(Severity.CRITICAL, "operations/runbooks/FAILED-WRITE.md"),

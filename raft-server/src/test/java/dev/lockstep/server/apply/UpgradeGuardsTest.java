@@ -12,10 +12,12 @@ import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,10 +59,14 @@ final class UpgradeGuardsTest {
   private void define(String... texts) throws StatementException, SQLException {
     for (String text : texts) {
       try (StatementAnalyzer analyzer = StatementAnalyzer.open(test.replica.currentFile())) {
+        Analysis analysis = analyzer.analyze(text);
         List<StatementCommand> statements =
-            analyzer.analyze(text).statements().stream()
-                .map(each -> new StatementCommand(new StatementCall(each.sql()), Kind.DEFINITION))
-                .toList();
+            new ArrayList<>(
+                analysis.statements().stream()
+                    .map(each ->
+                        new StatementCommand(new StatementCall(each.sql()), Kind.DEFINITION))
+                    .toList());
+        statements.set(0, statements.getFirst().withSchemaDigest(analysis.schemaDigest()));
         assertThat(test.applyOne(TestReplica.execute(SESSION, ++sequence, statements)))
             .isInstanceOf(CommandResult.Executed.class);
       }
@@ -151,7 +157,7 @@ final class UpgradeGuardsTest {
     "SET default_transaction_isolation = 'repeatable read', 22023",
     "SET timestamps = berlin, 22023",
     "RESET timestamps, 22023",
-    "other SET timestamps = local, 0A000",
+    "other SET timestamps = local, 0AL01",
     "RESET, 42601",
     "shop RESET timestamps now, 42601"
   })

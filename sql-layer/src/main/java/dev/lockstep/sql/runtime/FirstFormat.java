@@ -8,6 +8,8 @@ package dev.lockstep.sql.runtime;
  * functions-by-format.txt}, among the tests' resources.
  */
 public final class FirstFormat {
+  /** The newest format that this version knows. */
+  public static final int NEWEST = 7;
 
   // ---- format 2
 

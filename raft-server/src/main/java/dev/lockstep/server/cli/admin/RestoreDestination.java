@@ -112,9 +112,7 @@ final class RestoreDestination {
           : done + upTo;
     }
     DatabaseUpload upload = DatabaseUpload.prepare(login, node, name);
-    if (upload.recordsHistories()) {
-      restored.recordProvenance();
-    }
+    restored.recordProvenance();
     upload.run(restored.file(), progress::bytes);
     return done
         + (upload.isOpenToEverybody()

@@ -14,7 +14,6 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -61,23 +60,18 @@ public final class DatabaseUpload {
   /**
    * Checks what can be checked before the file is made.
    *
-   * @throws IOException if the name is taken, or the user or the cluster cannot create databases
+   * @throws IOException if the name is taken, or the user cannot create databases
    */
   public static DatabaseUpload prepare(PeerLogin login, InetSocketAddress node, String name)
       throws IOException {
     Located first = DatabaseLocator.locate(login, node, "", LOGIN_MILLIS);
-    String format = first.status().get("format.agreed");
-    if (format == null) {
+    // Other users do not see the whole status.
+    if (!first.status().containsKey("format.agreed")) {
       throw new IOException("only an administrator of " + first.name() + " may create a database");
     }
     if (first.allDatabases().contains(name)) {
       throw new IOException(
           "the database " + name + " exists; a restore never overwrites one: choose another name");
-    }
-    if (Integer.parseInt(format) < FirstFormat.FURTHER_DATABASES) {
-      throw new IOException(
-          "this cluster cannot create databases until all its nodes are upgraded and running;"
-              + " 'lockstep status' says which are not");
     }
     return new DatabaseUpload(first, name);
   }
@@ -85,11 +79,6 @@ public final class DatabaseUpload {
   /** Whether the cluster asks for no login, so that the file's own users protect nothing. */
   public boolean isOpenToEverybody() {
     return !login.user().equals(LoginOptions.NODE) && first.welcome().proof().isEmpty();
-  }
-
-  /** Whether all nodes can read the provenance of a file. */
-  public boolean recordsHistories() {
-    return Integer.parseInt(first.status().get("format.agreed")) >= FirstFormat.HISTORIES;
   }
 
   /** Uploads the file, and returns when the new database serves clients. */

@@ -7,8 +7,8 @@ import dev.lockstep.protocol.StateRequest;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.DatabaseLocator.Located;
+import dev.lockstep.server.request.ServingGate;
 import dev.lockstep.server.state.snapshot.RestoredState;
-import dev.lockstep.sql.runtime.FirstFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -158,7 +158,7 @@ public final class RunningDatabase {
 
   private static boolean isUpgraded(Located found) {
     return Integer.parseInt(found.status().getOrDefault("format.agreed", "0"))
-            >= FirstFormat.RESTORE_IN_PLACE
+            >= ServingGate.FORMAT_MIN
         && !historyOf(found).id().isEmpty();
   }
 

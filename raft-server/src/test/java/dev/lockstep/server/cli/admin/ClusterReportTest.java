@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.server.health.ClusterReport;
 import dev.lockstep.server.health.MemberStatus;
 import dev.lockstep.server.health.Problem;
+import dev.lockstep.server.health.ProblemKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,14 +196,27 @@ final class ClusterReportTest {
   }
 
   @Test
+  void formatThatIsNotServedIsCriticalOnceTheDatabaseIsFounded() {
+    MemberStatus old = member("n1", "format", "7", "format.agreed", "5", "applied.index", "9");
+    MemberStatus blank = member("n1", "format", "7", "format.agreed", "1", "applied.index", "0");
+
+    assertThat(report(old, GONE).problems())
+        .filteredOn(problem -> problem.kind() == ProblemKind.FORMAT_TOO_OLD)
+        .singleElement()
+        .satisfies(
+            problem -> assertThat(problem.cause()).contains("format 5", "n3 does not answer"));
+    assertThat(problems(report(blank, GONE))).noneMatch(problem -> problem.contains("format"));
+  }
+
+  @Test
   void whoeverHoldsANewerFormatBackIsNamed() {
-    MemberStatus leader = member("n1", "role", "LEADER", "format", "2", "format.agreed", "1");
-    MemberStatus old = member("n2", "role", "FOLLOWER", "format", "1", "format.agreed", "1");
-    MemberStatus upgraded = member("n2", "role", "FOLLOWER", "format", "2", "format.agreed", "1");
+    MemberStatus leader = member("n1", "role", "LEADER", "format", "7", "format.agreed", "6");
+    MemberStatus old = member("n2", "role", "FOLLOWER", "format", "6", "format.agreed", "6");
+    MemberStatus upgraded = member("n2", "role", "FOLLOWER", "format", "7", "format.agreed", "6");
 
     assertThat(problems(report(leader, old, GONE)))
         .contains(
-            "Features of format 2 are not available, and the cluster stays at format 1, until all"
+            "Features of format 7 are not available, and the cluster stays at format 6, until all"
                 + " nodes can read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them,"
                 + " or remove them.");
     // Once all nodes can read the format, it is raised within seconds, so there is no problem.

@@ -5,31 +5,21 @@ import dev.lockstep.sql.runtime.value.StoredTypeName;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
 import dev.lockstep.sql.runtime.value.TypeRegistry;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Tells the leader which translated SQL must stay out of the log until the cluster has agreed on a
- * newer format. Strings are searched too, because they can hold definitions. The same signs tell
- * which tables a read replica of an older version must leave to the nodes.
+ * newer format. Strings are searched too, because they can hold definitions. The same signs tell a
+ * read replica which tables it must leave to nodes of a later version.
  */
 public final class FormatGate {
   private static final String ALL_TABLES = " for all tables";
   private static final Pattern MARK =
       Pattern.compile("/\\*format (\\d)(" + ALL_TABLES + ")?: ([^*]{1,80})\\*/");
   private static final Pattern NAME = Pattern.compile("\\blockstep_(\\w+)");
-
-  /** The newest format that has added a function or a type. */
-  private static final int NEWEST_FORMAT =
-      TypeRegistry.ALL.stream()
-          .mapToInt(TypeDefinition::format)
-          .reduce(FunctionFamilies.NEWEST_FORMAT, Math::max);
 
   private FormatGate() {}
 
@@ -52,31 +42,6 @@ public final class FormatGate {
     return "/*format " + format + ALL_TABLES + ": " + feature + "*/";
   }
 
-  /** Returns texts in lower case, one of which is in all SQL that needs a format after this one. */
-  public static List<String> signsAfter(int format) {
-    Set<String> signs = new TreeSet<>();
-    formatsAfter(format).forEach(later -> signs.add("/*format " + later));
-    TypeRegistry.ALL.stream()
-        .filter(type -> type.format() > format)
-        .forEach(type -> signs.add(SqlNames.lower(type.storedName())));
-    if (FirstFormat.LONG_DECIMALS > format) {
-      signs.add(SqlNames.lower(StoredTypeName.WIDE_MARK));
-    }
-    FunctionFamilies.NAMES.stream()
-        .filter(name -> FunctionFamilies.formatOf(name) > format)
-        .forEach(name -> signs.add(name + "("));
-    return List.copyOf(signs);
-  }
-
-  /** Like {@link #signsAfter}, for the marks of {@link #markAllTables} alone. */
-  public static List<String> signsForAllTablesAfter(int format) {
-    return formatsAfter(format).mapToObj(later -> "/*format " + later + ALL_TABLES).toList();
-  }
-
-  private static IntStream formatsAfter(int format) {
-    return IntStream.rangeClosed(format + 1, NEWEST_FORMAT);
-  }
-
   /** Whether a definition has a mark or a type that only a later version knows. */
   public static boolean isOfLaterVersion(String sql) {
     return laterMarks(sql).findAny().isPresent() || StoredTypeName.mentionsLaterType(sql);
@@ -90,12 +55,12 @@ public final class FormatGate {
   private static Stream<MatchResult> laterMarks(String sql) {
     return MARK.matcher(sql)
         .results()
-        .filter(mark -> Integer.parseInt(mark.group(1)) > NEWEST_FORMAT);
+        .filter(mark -> Integer.parseInt(mark.group(1)) > FirstFormat.NEWEST);
   }
 
   /** Returns the name of a feature in the SQL that needs a newer format, or null. */
   public static String newFeatureIn(String sql, int agreedFormat) {
-    if (agreedFormat >= NEWEST_FORMAT) {
+    if (agreedFormat >= FirstFormat.NEWEST) {
       return null;
     }
     Matcher mark = MARK.matcher(sql);
@@ -105,9 +70,6 @@ public final class FormatGate {
       }
     }
     String lower = SqlNames.lower(sql);
-    if (agreedFormat < FirstFormat.LONG_DECIMALS && sql.contains(StoredTypeName.WIDE_MARK)) {
-      return "a decimal of more than 15 digits";
-    }
     for (TypeDefinition type : TypeRegistry.ALL) {
       if (agreedFormat < type.format() && StoredTypeName.isMentioned(type, lower)) {
         return "the type " + type.name();

@@ -26,6 +26,9 @@ final class ConverterProcess {
   private static final Set<String> JAVA_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+  /** The version of RocksDB that the conversion is tested with. */
+  static final String ROCKSDB_VERSION = "10.10.1.1";
+
   private ConverterProcess() {}
 
   static void convert(Path source, Path target) throws IOException {
@@ -50,8 +53,10 @@ final class ConverterProcess {
     } catch (IOException | URISyntaxException | RuntimeException e) {
       throw new IOException(
           "it is a log of Lockstep 0.1.0, whose conversion needs RocksDB. Add the dependency"
-              + " org.rocksdb:rocksdbjni to the application for one start, or put its jar into the"
-              + " directory 'upgrade' of the installation",
+              + " org.rocksdb:rocksdbjni:"
+              + ROCKSDB_VERSION
+              + " to the application for one start, or put its jar into the directory 'upgrade' of"
+              + " the installation",
           e);
     }
   }

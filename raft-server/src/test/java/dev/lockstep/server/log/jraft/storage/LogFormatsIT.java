@@ -166,6 +166,12 @@ final class LogFormatsIT {
   }
 
   @Test
+  void theRemedyForAMissingRocksDbNamesTheTestedVersion() {
+    assertThat(RocksDB.class.getProtectionDomain().getCodeSource().getLocation().getPath())
+        .endsWith("rocksdbjni-" + ConverterProcess.ROCKSDB_VERSION + ".jar");
+  }
+
+  @Test
   void thePlaceholderOfAResetIsLeftOut() throws Exception {
     upgrade(member);
     LogEntry placeholder = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
