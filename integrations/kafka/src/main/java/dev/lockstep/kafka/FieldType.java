@@ -6,9 +6,9 @@ import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -72,8 +72,9 @@ record FieldType<T>(Schema schema, Class<T> jdbcClass, Function<T, ?> conversion
       case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE ->
           optional(
               SchemaBuilder.string().name("io.debezium.time.ZonedTimestamp"),
-              Instant.class,
-              Instant::toString);
+              // An Instant would depend on the worker's time zone.
+              OffsetDateTime.class,
+              time -> time.toInstant().toString());
       case Types.BLOB, Types.BINARY, Types.VARBINARY -> bytes();
       case Types.ARRAY -> optional(SchemaBuilder.string(), String.class, text -> text);
       default -> byName(type.name());

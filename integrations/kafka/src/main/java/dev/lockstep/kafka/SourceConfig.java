@@ -140,8 +140,8 @@ final class SourceConfig extends AbstractConfig {
     Properties properties = new Properties();
     properties.setProperty("ApplicationName", "lockstep-kafka");
     properties.setProperty("readOnly", "true");
-    // Records must not depend on the dialect in a URL that was copied from an application.
-    properties.setProperty("dialect", "lockstep");
+    // Records must not depend on the worker's time zone, nor on that of an application's URL.
+    properties.setProperty("options", "-c TimeZone=UTC");
     if (getString(USER) != null) {
       properties.setProperty("user", getString(USER));
     }

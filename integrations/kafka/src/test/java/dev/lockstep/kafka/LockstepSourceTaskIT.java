@@ -3,7 +3,6 @@ package dev.lockstep.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.jdbc.Change;
 import dev.lockstep.jdbc.ChangeFeed;
@@ -11,7 +10,6 @@ import dev.lockstep.jdbc.ChangesMissedException;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -35,12 +33,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The task's records and offsets, with a real node but without Kafka. */
 final class LockstepSourceTaskIT {
   private static LocalCluster cluster;
   private static String url;
-  private static Connection connection;
+  private static Connection first;
+
+  /** Leads to the database that the task reads. */
+  private Connection connection = first;
 
   private final Map<String, String> settings =
       new HashMap<>(
@@ -68,18 +70,21 @@ final class LockstepSourceTaskIT {
     cluster = LocalCluster.start(directory, 1, node -> node.withSecurity(users));
     url = cluster.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
     // Logins fail until the first leader has created the administrator.
-    connection =
+    first =
         await()
             .atMost(Duration.ofMinutes(5))
             .ignoreExceptions()
             .until(() -> DriverManager.getConnection(url, "admin", "a"), Objects::nonNull);
-    TestedMode.selected().applyTo(connection);
-    execute("CREATE USER kafka PASSWORD 'k'");
+
+    try (Statement statement = first.createStatement()) {
+      statement.execute("CREATE USER kafka PASSWORD 'k'");
+      statement.execute("CREATE DATABASE loose sql_mode = sqlite");
+    }
   }
 
   @AfterAll
   static void stopNode() throws SQLException {
-    connection.close();
+    first.close();
     cluster.close();
   }
 
@@ -87,6 +92,16 @@ final class LockstepSourceTaskIT {
   void dropTable() throws SQLException {
     task.stop();
     execute("DROP FEED IF EXISTS f", "DROP TABLE IF EXISTS T", "DROP TABLE IF EXISTS U");
+    if (!connection.equals(first)) {
+      connection.close();
+    }
+  }
+
+  private void useSqliteKind() throws SQLException {
+    String loose = url.replace("/shop?", "/loose?");
+    connection = DriverManager.getConnection(loose, "admin", "a");
+    settings.putAll(
+        Map.of("database.url", loose, "database.user", "admin", "database.password", "a"));
   }
 
   @Test
@@ -125,8 +140,8 @@ final class LockstepSourceTaskIT {
   void tableOfAnotherSchemaHasATopicOfItsOwn() throws Exception {
     settings.remove("record.format");
     createTable("id INTEGER PRIMARY KEY");
-    execute("CREATE DATABASE tenants sql_mode = standard");
-    String tenants = url.replace("/shop?", "/tenants?") + "&dialect=postgresql15";
+    execute("CREATE DATABASE tenants");
+    String tenants = url.replace("/shop?", "/tenants?");
     settings.putAll(
         Map.of("database.url", tenants, "database.user", "admin", "database.password", "a"));
     try (Connection other = DriverManager.getConnection(tenants, "admin", "a");
@@ -207,6 +222,7 @@ final class LockstepSourceTaskIT {
   @Test
   void secondFormatRoundsToTheColumnsScale() throws Exception {
     settings.put("record.format", "2");
+    useSqliteKind();
     createTable("price DECIMAL(10,2)");
     execute("INSERT INTO T VALUES (19.99 * 1.1)");
     assertThat(summaries(startAndRead(null, 2))).contains("null r null {price=21.99}");
@@ -242,10 +258,14 @@ final class LockstepSourceTaskIT {
     assertThat(summaries(read(2))).containsExactly("{id=1} r null {id=1}", "ready");
   }
 
-  @Test
-  void copyAndFeedGiveTheSameTypedValues() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void copyAndFeedGiveTheSameTypedValues(boolean isSqliteKind) throws Exception {
+    if (isSqliteKind) {
+      useSqliteKind();
+    }
     createTable(
-        TestedMode.selected().choose("a INT", "a BIGINT")
+        (isSqliteKind ? "a INT" : "a BIGINT")
             + ", b BOOLEAN, c DECIMAL(10,2), d NUMERIC, e REAL, f DATE, g TIME, h TIMESTAMP, i"
             + " BLOB, j JSON, k INT, l DECIMAL(10,2), m bytea, n uuid, o CHAR(4)");
     String insert =
@@ -294,9 +314,10 @@ final class LockstepSourceTaskIT {
       })
   void valueThatDoesNotFitStopsTheTaskUntilItsColumnIsExcluded(String type, String value)
       throws Exception {
-    assumeTrue(
-        TestedMode.selected() == TestedMode.SQLITE || type.equals("TEXT"),
-        "the standard mode never stores this value");
+    // PostgreSQL's kind never stores the other values.
+    if (!type.equals("TEXT")) {
+      useSqliteKind();
+    }
     createTable("id INTEGER PRIMARY KEY, odd " + type);
     SourceRecord ready = startAndRead(null, 1).get(0);
     execute("INSERT INTO T VALUES (1, " + value + ")");
@@ -450,12 +471,14 @@ final class LockstepSourceTaskIT {
     return (record.key() + " " + change).replace("Struct", "");
   }
 
-  private static void createTable(String columns) throws SQLException {
-    execute("CREATE TABLE T (" + columns + ")", "CREATE FEED f ON t KEEP 1 DAY");
-    execute("GRANT SELECT ON T TO kafka", "GRANT SELECT ON f TO kafka");
+  private void createTable(String columns) throws SQLException {
+    execute("CREATE TABLE \"T\" (" + columns + ")", "CREATE FEED f ON t KEEP 1 DAY");
+    if (connection.equals(first)) {
+      execute("GRANT SELECT ON T TO kafka", "GRANT SELECT ON f TO kafka");
+    }
   }
 
-  private static void execute(String... statements) throws SQLException {
+  private void execute(String... statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String sql : statements) {
         statement.execute(sql);

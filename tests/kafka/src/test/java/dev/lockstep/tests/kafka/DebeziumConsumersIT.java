@@ -55,7 +55,7 @@ final class DebeziumConsumersIT {
   @BeforeEach
   void startNode(@TempDir Path directory) throws Exception {
     node = LocalCluster.start(directory, 1);
-    connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+    connection = DriverManager.getConnection(node.jdbcUrl());
     sql = connection.createStatement();
   }
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -52,7 +51,8 @@ final class KafkaExactlyOnceIT {
         Statement sql = connection.createStatement();
         ConnectWorker worker = new ConnectWorker(directory, broker);
         KafkaConsumer<String, String> consumer = broker.consumer(ORDERS, EVENTS)) {
-      TestedMode.selectedOr(TestedMode.STANDARD).applyTo(connection);
+      // A new query plan could abort a transaction that this test does not retry.
+      sql.execute("ALTER DATABASE SET auto_analyze = off");
       createShop(sql);
       declareConnectors(worker, url(cluster));
       awaitDelivery(worker, consumer);
