@@ -21,7 +21,7 @@ final class CollationsReplicaIT {
   @Test
   void followsTheCollationsOfTheDatabaseAndOfAColumn(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
-        Connection node = connect(url(cluster), "dialect", "postgresql15")) {
+        Connection node = connect(url(cluster))) {
       execute(
           node,
           "ALTER DATABASE SET default_collation = 'de-x-icu'",
@@ -29,7 +29,7 @@ final class CollationsReplicaIT {
           "INSERT INTO guest VALUES (1, 'Zimmer'), (2, 'adler'), (3, 'Öl')",
           "CREATE FEED catalog ON guest KEEP 1 DAYS");
 
-      String url = url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql15";
+      String url = url(url(cluster), directory.resolve("replica"));
       try (Connection local = connect(url)) {
         assertThat(localRows(local, NAMES)).containsExactly("adler", "Öl", "Zimmer");
         execute(local, "ALTER TABLE guest ALTER name TYPE text COLLATE \"sv-x-icu\"");

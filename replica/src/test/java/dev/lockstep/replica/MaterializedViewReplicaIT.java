@@ -23,7 +23,7 @@ final class MaterializedViewReplicaIT {
   @Test
   void leavesAnUnpopulatedViewToTheNodes(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
-        Connection node = connect(url(cluster), "dialect", "postgresql15")) {
+        Connection node = connect(url(cluster))) {
       execute(
           node,
           "CREATE TABLE sale (n int PRIMARY KEY)",
@@ -31,7 +31,7 @@ final class MaterializedViewReplicaIT {
           "CREATE MATERIALIZED VIEW total AS SELECT sum(n) AS n FROM sale WITH NO DATA",
           "CREATE FEED catalog ON sale, total KEEP 1 DAYS");
 
-      String url = url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql15";
+      String url = url(url(cluster), directory.resolve("replica"));
       try (Connection local = connect(url)) {
         assertThat(localRows(local, "SELECT n FROM sale ORDER BY n")).containsExactly("1", "2");
         assertUnpopulated(local);

@@ -53,7 +53,6 @@ final class PostgresTypesReplicaIT {
         Connection node = connect(url(cluster))) {
       execute(
           node,
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TYPE mood AS ENUM ('sad', 'wild', 'ok')",
           "CREATE DOMAIN amount AS NUMERIC(6,2) CHECK (VALUE::text ~ '^[0-9]')",
           "CREATE TABLE t (id SERIAL PRIMARY KEY, m mood, d JSONB, tags TEXT[], b BYTEA, c CITEXT,"
@@ -95,12 +94,10 @@ final class PostgresTypesReplicaIT {
         Connection node = connect(url(cluster))) {
       execute(
           node,
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TABLE t (id INT PRIMARY KEY, at TIMESTAMPTZ)",
           "INSERT INTO t VALUES (1, '2026-01-31 20:00')",
           "CREATE FEED catalog ON t KEEP 1 HOUR");
-      try (Connection replica =
-              connect(url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql");
+      try (Connection replica = connect(url(url(cluster), directory.resolve("replica")));
           PreparedStatement since = replica.prepareStatement("SELECT id FROM t WHERE at >= ?")) {
         execute(replica, "SET TIME ZONE 'Asia/Tokyo'");
 
@@ -122,12 +119,10 @@ final class PostgresTypesReplicaIT {
         Connection node = connect(url(cluster))) {
       execute(
           node,
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TABLE t (id INT PRIMARY KEY, day DATE)",
           "INSERT INTO t VALUES (1, '2026-02-01')",
           "CREATE FEED catalog ON t KEEP 1 HOUR");
-      try (Connection replica =
-              connect(url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql");
+      try (Connection replica = connect(url(url(cluster), directory.resolve("replica")));
           PreparedStatement query =
               replica.prepareStatement("SELECT to_jsonb(ARRAY[?, ?]) FROM t");
           PreparedStatement price = replica.prepareStatement("SELECT to_jsonb(?) FROM t");
@@ -151,7 +146,6 @@ final class PostgresTypesReplicaIT {
         Connection node = connect(url(cluster))) {
       execute(
           node,
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TABLE host (ip INET PRIMARY KEY)",
           "CREATE TABLE rule (nets CIDR[])",
           "CREATE TABLE ledger (id INT PRIMARY KEY, amount NUMERIC(38,2) UNIQUE)",

@@ -263,7 +263,7 @@ final class RecoveryIT extends ShopFixture {
   @Test
   void switchToTheStandardModeChangesLocalAnswers(@TempDir Path data) throws Exception {
     String like = "SELECT count(*) FROM t WHERE name LIKE 'A'";
-    try (LocalCluster own = LocalCluster.start(data, 1);
+    try (LocalCluster own = LocalCluster.startInSqliteMode(data, 1);
         Connection writer = connect(url(own))) {
       execute(
           writer,
@@ -277,7 +277,12 @@ final class RecoveryIT extends ShopFixture {
 
         execute(writer, SqlMode.SWITCH);
 
-        assertThat(localRows(replica, like)).containsExactly("0");
+        // The open connection keeps the copy of SQLite's kind in use.
+        try (Connection switched = connect(url(url(own), directory))) {
+          assertThat(localRows(switched, like)).containsExactly("0");
+        }
+        assertThatThrownBy(() -> rows(replica, like))
+            .hasFieldOrPropertyWithValue("SQLState", "57P01");
       }
     }
   }

@@ -73,17 +73,18 @@ final class SameAnswersIT {
 
   @Test
   void inSqlitesMode() throws Exception {
-    compareInBothProcesses("any");
+    compareInBothProcesses(false);
   }
 
   @Test
   void inTheStandardMode() throws Exception {
-    compareInBothProcesses("standard");
+    compareInBothProcesses(true);
   }
 
-  private void compareInBothProcesses(String mode) throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 1);
-        Connection node = connect(url(cluster), "sqlMode", mode)) {
+  private void compareInBothProcesses(boolean isStandardMode) throws Exception {
+    try (LocalCluster cluster =
+            LocalCluster.start(directory, 1, config -> config.withStandardMode(isStandardMode));
+        Connection node = connect(url(cluster))) {
       execute(
           node,
           """
@@ -103,7 +104,7 @@ final class SameAnswersIT {
 
       main(url(cluster), directory.resolve("here").toString());
 
-      if (mode.equals("standard")) {
+      if (isStandardMode) {
         assertDecimalIsRefusedForAnInteger(url(url(cluster), directory.resolve("here")));
       }
 

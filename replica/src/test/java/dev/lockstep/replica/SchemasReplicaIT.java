@@ -27,7 +27,7 @@ final class SchemasReplicaIT {
   @Test
   void namesMeanWhatTheyMeanOnANode(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
-        Connection node = connect(url(cluster), "dialect", "postgresql15")) {
+        Connection node = connect(url(cluster))) {
       execute(node, "CREATE SCHEMA north", "CREATE SCHEMA south");
       for (String schema : new String[] {"public", "south", "north"}) {
         node.setSchema(schema);
@@ -42,7 +42,7 @@ final class SchemasReplicaIT {
           "CREATE FEED own ON ALL TABLES KEEP 1 DAYS");
       long start = ChangeFeed.endPosition(node, "north.own");
 
-      String url = url(url(cluster), directory.resolve("replica")) + "&dialect=postgresql15";
+      String url = url(url(cluster), directory.resolve("replica"));
       try (Connection local = connect(url, "currentSchema", "north")) {
         assertThat(localRows(local, NAME)).containsExactly("north");
         assertThat(localRows(local, "SELECT name FROM public.item")).containsExactly("public");
