@@ -25,6 +25,7 @@ final class ProgramArchitectureTest {
                         IMPORTER,
                         IMPORTER + ".api",
                         IMPORTER + ".shared",
+                        IMPORTER + ".meaning",
                         IMPORTER + ".dumpformat")))
         .check(CLASSES);
   }

@@ -5,7 +5,6 @@ import dev.lockstep.importer.api.ImportRequest;
 import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.api.ScriptOptions;
 import dev.lockstep.importer.api.WrongOptionsException;
-import dev.lockstep.importer.core.DialectConnection;
 import dev.lockstep.importer.core.Import;
 import dev.lockstep.importer.csv.RowImport;
 import dev.lockstep.importer.dumpformat.DumpFrame;
@@ -31,19 +30,19 @@ public final class Importer implements AutoCloseable {
   private static final String SQLITE_HEAD = "SQLite format 3\0";
 
   private final Import source;
-  private final DialectConnection dialect;
+
   private final Connection connection;
 
-  private Importer(Import source, DialectConnection dialect, Connection connection) {
+  private Importer(Import source, Connection connection) {
     this.source = source;
-    this.dialect = dialect;
+
     this.connection = connection;
   }
 
   /**
    * Chooses the kind of import from the file, and connects to the database.
    *
-   * @param login the properties for the connections
+   * @param login the properties for the connection
    */
   public static Importer open(ImportRequest request, String url, Properties login)
       throws IOException, SQLException, WrongOptionsException {
@@ -51,14 +50,15 @@ public final class Importer implements AutoCloseable {
     properties.putAll(login);
     // The import goes on after some errors, whatever the URL of an application says.
     properties.setProperty("autosave", "always");
+    properties.setProperty("isolation", "serializable");
+    // The rows must not depend on this machine's time zone.
+    properties.setProperty("options", "-c TimeZone=UTC");
     if (request.csv().rawValues()) {
       // Without this property, the driver rejects numbers that SQLite would round.
       properties.setProperty("decimals", "rounded");
     }
-    // This holds no connection until the import runs.
-    DialectConnection dialect = new DialectConnection(url, properties);
-    Import source = choose(request, dialect);
-    return new Importer(source, dialect, DriverManager.getConnection(url, properties));
+    Import source = choose(request);
+    return new Importer(source, DriverManager.getConnection(url, properties));
   }
 
   /**
@@ -87,8 +87,7 @@ public final class Importer implements AutoCloseable {
     }
   }
 
-  private static Import choose(ImportRequest request, DialectConnection dialect)
-      throws IOException, WrongOptionsException {
+  private static Import choose(ImportRequest request) throws IOException, WrongOptionsException {
     Path file = request.file();
     String table = request.table();
     ScriptOptions script = request.script();
@@ -97,14 +96,13 @@ public final class Importer implements AutoCloseable {
         throw new WrongOptionsException(
             file + " is a script of 'lockstep dump', which is imported as a whole and as it is");
       }
-      return new OwnDumpImport(file, dialect);
+      return new OwnDumpImport(file);
     }
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     boolean isCsv = table != null || name.endsWith(".csv") || name.endsWith(".tsv");
     boolean isDatabase = isSqliteFile(file);
     if (script.needsTranslation() && (isCsv || isDatabase)) {
-      throw new WrongOptionsException(
-          "--dialect, --keep-schemas and --large-objects are for SQL files only");
+      throw new WrongOptionsException("--dialect and --large-objects are for SQL files only");
     }
     if (isDatabase) {
       if (table != null) {
@@ -113,7 +111,7 @@ public final class Importer implements AutoCloseable {
                 + file
                 + " is a SQLite file: all its tables would be imported");
       }
-      return new TableImport(file, request.options());
+      return new TableImport(file, request.options(), request.settings());
     }
     if (isCsv) {
       RowImport.check(request.csv());
@@ -123,13 +121,11 @@ public final class Importer implements AutoCloseable {
           request.csv(),
           table == null ? name.substring(0, name.length() - 4) : table);
     }
-    return new StatementImport(file, request.options(), script, dialect);
+    return new StatementImport(file, request.options(), script);
   }
 
   @Override
   public void close() throws SQLException {
-    try (dialect) {
-      connection.close();
-    }
+    connection.close();
   }
 }

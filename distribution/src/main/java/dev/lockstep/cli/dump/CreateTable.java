@@ -1,7 +1,6 @@
 package dev.lockstep.cli.dump;
 
 import dev.lockstep.cli.dump.DumpedTable.Column;
-import dev.lockstep.importer.dumpformat.ImpliedKey;
 import dev.lockstep.importer.shared.Excerpt;
 import dev.lockstep.sql.catalog.ConstraintNames;
 import dev.lockstep.sql.catalog.TableModel;
@@ -71,8 +70,9 @@ final class CreateTable {
             String.join(",", options));
   }
 
+  /** Lockstep may have kept the capitals of a name without quotes, which PostgreSQL folds. */
   private static String name(String folded, String asWritten, boolean forPostgres) {
-    return forPostgres || folded.equals(asWritten) ? SqlNames.quoted(folded) : asWritten;
+    return SqlNames.quoted(forPostgres ? folded : asWritten);
   }
 
   private String column(Column column, boolean forPostgres) {
@@ -84,11 +84,11 @@ final class CreateTable {
     parts.add(isSerial ? ColumnTypes.serial(type) : type);
     if (sequence != null && sequence.identity() != null) {
       parts.add(sequence.identityClause());
-      if (!sequence.isCounter() && written.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()) {
-        parts.add(ImpliedKey.NOT_A_KEY);
-      }
     } else if (ColumnTypes.isSerial(column) || Sequences.identityOf(column) != null) {
       parts.addAll(isSerial ? List.of() : impliedBySerial(column));
+    }
+    if (table.isImpliedKey(column)) {
+      parts.add("PRIMARY KEY");
     }
     for (Constraint constraint : column.written().constraints()) {
       parts.add(constraint(clauseOf(constraint), column, forPostgres));

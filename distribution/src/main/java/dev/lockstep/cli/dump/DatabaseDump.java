@@ -4,6 +4,7 @@ import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.importer.shared.Counter;
+import dev.lockstep.importer.shared.GuardSettings;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.QualifiedText;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes the parts of a dump in the order in which they are loaded. Indexes, foreign keys and
@@ -28,7 +30,13 @@ final class DatabaseDump {
     this.snapshot = snapshot;
     this.schema = new DumpedSchema(snapshot, report);
     this.out =
-        new DumpWriter(writer, snapshot.isStandardMode(), new QualifiedText(schema.schemas()));
+        new DumpWriter(
+            writer,
+            snapshot.isStandardMode(),
+            new QualifiedText(schema.schemas()),
+            snapshot.isStandardMode()
+                ? new QuotedReferences(schema)::in
+                : UnaryOperator.identity());
     this.rows = new TableRows(snapshot, out, report, progress);
   }
 
@@ -49,7 +57,7 @@ final class DatabaseDump {
     PostgresText text = new PostgresText(schema);
     Sequences sequences = new Sequences(snapshot, schema, out);
     Tables tables = new Tables(snapshot, schema, text, sequences, out, report);
-    Preamble.write(schema, text, out);
+    Preamble.write(schema, GuardSettings.of(snapshot.connection()), text, out);
     sequences.writeDefinitions(tables.all());
     ViewsAndRoutines views = new ViewsAndRoutines(snapshot, schema, text, out, report);
     views.writeCalledBy(schema.all(Kind.TABLE, Kind.INDEX));

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     name = "dump",
     description = {
       "Writes a database as an SQL script, from one snapshot, while clients continue to write."
-          + " 'lockstep import' loads the script, and in the standard mode so does psql.",
+          + " 'lockstep import' loads the script, and for PostgreSQL's kind so does psql.",
       "",
       "FILE appears only when it is complete. Users, their rights and the changes in feeds are not"
           + " dumped."
@@ -111,8 +111,6 @@ public final class DumpCommand implements Callable<Integer> {
 
   private Snapshot snapshot() throws IOException, SQLException {
     Properties properties = login.properties();
-    // The dialect would switch an empty database to the standard mode.
-    properties.setProperty("dialect", "lockstep");
     String chosen = database.chosen();
     if (DatabaseUrl.namesDatabase(url)) {
       if (spec.commandLine().getParseResult().hasMatchedOption("--database")

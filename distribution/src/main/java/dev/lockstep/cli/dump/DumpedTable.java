@@ -62,9 +62,10 @@ record DumpedTable(String name, TableModel written, TableModel stored, List<Colu
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
-  /** Whether a name has capitals without quotes, as only connections without the dialect keep. */
-  boolean hasUnquotedCapitals() {
-    return !name.equals(stored.name())
-        || columns.stream().anyMatch(each -> !each.name().equals(each.written().name()));
+  /** Whether a column is the key although the text declares none, as 0.5.0 could imply it. */
+  boolean isImpliedKey(Column column) {
+    return written.clauses(TableModel.Kind.PRIMARY_KEY).isEmpty()
+        && stored.clauses(TableModel.Kind.PRIMARY_KEY).stream()
+            .anyMatch(key -> key.covers(column.name()));
   }
 }

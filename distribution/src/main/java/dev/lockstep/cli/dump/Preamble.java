@@ -2,6 +2,7 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpWriter;
+import dev.lockstep.importer.shared.GuardSettings;
 import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.value.TypeDefinition;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Writes what tables need: PostgreSQL's settings and extensions, schemas, collations and types. */
+/**
+ * Writes what tables need: the settings, PostgreSQL's extensions, schemas, collations and types.
+ */
 final class Preamble {
   /** The transaction keeps a dump that fails or is cut off from loading in part. */
   private static final List<String> SETTINGS =
@@ -46,7 +49,8 @@ final class Preamble {
 
   private Preamble() {}
 
-  static void write(DumpedSchema schema, PostgresText text, DumpWriter out) throws IOException {
+  static void write(DumpedSchema schema, GuardSettings guards, PostgresText text, DumpWriter out)
+      throws IOException {
     out.gap();
     for (String sql : SETTINGS) {
       out.statement(Audience.POSTGRESQL, sql);
@@ -59,6 +63,9 @@ final class Preamble {
             Audience.POSTGRESQL,
             "CREATE EXTENSION IF NOT EXISTS " + SqlNames.quoted(extension.getKey()));
       }
+    }
+    for (String sql : guards.statements()) {
+      out.statement(Audience.LOCKSTEP, sql);
     }
     for (DumpedObject view : schema.all(Kind.SCHEMA_NAME)) {
       String name = SqlNames.quoted(view.model().name());

@@ -31,23 +31,17 @@ final class Snapshot implements AutoCloseable {
     this.isStandardMode = isStandardMode;
   }
 
-  /** Connects. In the standard mode, values then have PostgreSQL's spelling, in UTC. */
+  /** Connects. In PostgreSQL's kind, values then have PostgreSQL's spelling, in UTC. */
   static Snapshot open(String url, Properties login) throws SQLException {
-    boolean isStandardMode;
-    try (Connection probe = DriverManager.getConnection(url, login)) {
-      isStandardMode = TargetSettings.of(probe).isStandardMode();
-    }
     Properties properties = new Properties();
     properties.putAll(login);
     properties.setProperty("isolation", "serializable");
     properties.setProperty("readOnly", "true");
     properties.setProperty("transactionTimeout", "1440m");
-    if (isStandardMode) {
-      properties.setProperty("dialect", "postgresql");
-      properties.setProperty("options", "-c TimeZone=UTC");
-    }
+    properties.setProperty("options", "-c TimeZone=UTC");
     Connection connection = DriverManager.getConnection(url, properties);
     try {
+      boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
       if (isStandardMode) {
         // The dump names the tables of public without their schema.
         connection.setSchema("public");
@@ -62,6 +56,11 @@ final class Snapshot implements AutoCloseable {
 
   boolean isStandardMode() {
     return isStandardMode;
+  }
+
+  /** Returns the connection, for those who describe queries on it. */
+  Connection connection() {
+    return connection;
   }
 
   Schema readSchema() throws SQLException {

@@ -3,8 +3,6 @@ package dev.lockstep.cli.dump;
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
-import dev.lockstep.sql.catalog.TableModel;
-import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -62,10 +60,6 @@ final class Tables {
       out.gap();
       if (forLockstep.equals(forPostgres)) {
         out.statement(Audience.BOTH, forLockstep);
-      } else if (table.hasUnquotedCapitals()) {
-        out.statement(Audience.POSTGRESQL, forPostgres);
-        out.statement(Audience.LOCKSTEP_WITHOUT_DIALECT, forLockstep);
-        writeZonedDefaults(table);
       } else {
         out.statement(Audience.POSTGRESQL, forPostgres);
         out.statement(Audience.LOCKSTEP, forLockstep);
@@ -80,19 +74,5 @@ final class Tables {
     String query = "SELECT 1 FROM %1$s WHERE %2$s > 2147483646 OR %2$s < -2147483648 LIMIT 1";
     return key != null
         && !snapshot.texts(query.formatted(table.quotedName(), SqlNames.quoted(key))).isEmpty();
-  }
-
-  /** Repeats with the dialect those defaults that may use the session's time zone. */
-  private void writeZonedDefaults(DumpedTable table) throws IOException {
-    for (DumpedTable.Column column : table.columns()) {
-      TableModel.Clause clause = table.written().clause(TableModel.Kind.DEFAULT, column.name());
-      if (clause != null && String.valueOf(column.stored().defaultText()).contains("lockstep_")) {
-        String value = table.written().text(((Constraint.Default) clause.rule()).value().span());
-        out.statement(
-            Audience.LOCKSTEP,
-            "ALTER TABLE %s ALTER COLUMN %s SET DEFAULT %s"
-                .formatted(table.quotedName(), column.quotedName(), text.respelled(value)));
-      }
-    }
   }
 }

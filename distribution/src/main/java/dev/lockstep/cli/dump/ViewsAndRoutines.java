@@ -3,6 +3,8 @@ package dev.lockstep.cli.dump;
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.importer.dumpformat.RoutineSignature;
+import dev.lockstep.importer.meaning.MergedStars;
+import dev.lockstep.importer.meaning.SqliteMeaning;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
@@ -105,7 +107,7 @@ final class ViewsAndRoutines {
       return;
     }
     Definition.CreateView tree = (Definition.CreateView) view.tree();
-    String query = tree.query().span().in(view.written());
+    String query = queryOf(view);
     Words words = Words.of(view.written());
     int open = tree.head().name().span().endToken(words.tokens());
     String rest =
@@ -120,11 +122,19 @@ final class ViewsAndRoutines {
       if (audience == Audience.BOTH) {
         out.statement(Audience.POSTGRESQL, sql);
       }
-      String name = view.name().equals(view.postgresName()) ? view.quotedName() : view.name();
-      out.statement(Audience.LOCKSTEP_WITHOUT_DIALECT, "CREATE VIEW " + name + rest);
+      String own = "CREATE VIEW " + SqlNames.quoted(view.name()) + rest;
+      out.statement(Audience.LOCKSTEP, SqliteMeaning.withColumns(own, snapshot.connection()));
     } else {
       out.statement(audience, sql);
     }
+  }
+
+  /** Returns a view's query. A star that SQLite runs as it is written has SQLite's columns. */
+  private String queryOf(DumpedObject view) throws SQLException {
+    String query = ((Definition.CreateView) view.tree()).query().span().in(view.written());
+    return MergedStars.count(view.stored()) < MergedStars.count(query)
+        ? query
+        : MergedStars.expand(query, snapshot.connection());
   }
 
   private void writeMaterialized(DumpedObject view, String usedObstacle)
@@ -133,7 +143,7 @@ final class ViewsAndRoutines {
     if (columnsOf(source).isEmpty()) {
       return;
     }
-    String query = ((Definition.CreateView) source.tree()).query().span().in(source.written());
+    String query = queryOf(source);
     DumpedTable table = DumpedTable.read(view);
     String columns = table.list(table.columns().stream().map(DumpedTable.Column::name).toList());
     out.gap();
@@ -157,7 +167,7 @@ final class ViewsAndRoutines {
     }
   }
 
-  /** Whether the dialect would give the view or its columns other names than they have. */
+  /** Whether PostgreSQL's rules would give the view or its columns other names than they have. */
   private static boolean hasNamesOfSqlite(DumpedObject view, List<String> columns) {
     String sql = view.written();
     String folded = FoldedStatement.of(sql).sql();

@@ -23,12 +23,9 @@ final class DumpFlags {
               + " although their type is not oid.")
   private List<String> largeObjectColumns = List.of();
 
-  @Option(
-      names = "--keep-schemas",
-      description =
-          "Keep the schemas of a PostgreSQL dump, as a URL with dialect=postgresql15 does."
-              + " Otherwise all objects go into public.")
-  private boolean keepsSchemas;
+  /** Scripts may still name this option. A dump of PostgreSQL always keeps its schemas. */
+  @Option(names = "--keep-schemas", hidden = true)
+  void keepSchemas(boolean always) {}
 
   @Option(
       names = "--strict",
@@ -36,9 +33,7 @@ final class DumpFlags {
           "Import nothing if a definition of a PostgreSQL or MySQL dump would be left out.")
   private boolean isStrict;
 
-  ScriptOptions options(String url, long fromLine) {
-    boolean hasSchemasInUrl = url.matches("(?i).*[?&]dialect=postgresql15(&.*)?");
-    return new ScriptOptions(
-        dialect, largeObjectColumns, keepsSchemas, hasSchemasInUrl, isStrict, fromLine);
+  ScriptOptions options(long fromLine) {
+    return new ScriptOptions(dialect, largeObjectColumns, isStrict, fromLine);
   }
 }

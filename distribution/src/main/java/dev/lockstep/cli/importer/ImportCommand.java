@@ -10,6 +10,7 @@ import dev.lockstep.importer.api.ImportRequest;
 import dev.lockstep.importer.api.WrongOptionsException;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupFile;
+import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.cli.admin.NewNodeFlags;
 import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.node.NodeConfig;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,7 +44,8 @@ import picocli.CommandLine.Spec;
           + " file.",
       "",
       "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
-          + " cluster. That is the fastest way. Without them, everything goes through the log of a"
+          + " cluster, which keeps SQLite's SQL. That is the fastest way."
+          + " Without them, everything goes through the log of a"
           + " running cluster."
     },
     footer = {
@@ -242,11 +245,6 @@ public final class ImportCommand implements Callable<Integer> {
 
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
     Properties properties = login.properties();
-    if (DatabaseUrl.hasPostgresDialect(url)) {
-      // The rows must not depend on this machine's time zone, nor their names on the dialect.
-      properties.setProperty("dialect", "lockstep");
-      properties.setProperty("sqlMode", "standard");
-    }
     String resolved =
         DatabaseUrl.resolve(url, node.database(), properties, spec.commandLine().getErr());
     try (Importer importer = Importer.open(request(), resolved, properties)) {
@@ -262,14 +260,16 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private ImportRequest request() {
+  private ImportRequest request() throws IOException {
+    Path manifest = BackupManifest.pathFor(given);
     CsvOptions rows = csv.options();
     return new ImportRequest(
         file,
         table,
         new ImportOptions(encoding, acceptDanglingRows, acceptDataLoss),
         rows,
-        dump.options(url, rows.fromLine()));
+        dump.options(rows.fromLine()),
+        Files.isRegularFile(manifest) ? BackupManifest.read(manifest).settings() : Map.of());
   }
 
   private ParameterException wrong(String why) {

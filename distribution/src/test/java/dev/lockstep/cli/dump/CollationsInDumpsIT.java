@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A dump carries the collations of a database, of its users and of its columns. */
 @Tag("slow")
 final class CollationsInDumpsIT {
-  private static final String DIALECT = "?dialect=postgresql15&loginTimeout=3m";
+  private static final String PATIENT = "?loginTimeout=3m";
 
   @Test
   void copySortsLikeTheOriginal(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1)) {
-      String original = cluster.jdbcUrl() + DIALECT;
+      String original = cluster.jdbcUrl() + PATIENT;
       try (Connection connection = DriverManager.getConnection(original);
           Statement statement = connection.createStatement()) {
         statement.execute(
@@ -36,7 +36,7 @@ final class CollationsInDumpsIT {
             INSERT INTO file VALUES ('a', 'a10', 'a'), ('B', 'a9', 'B')
             """);
       }
-      String copy = cluster.createDatabase("copy") + DIALECT;
+      String copy = cluster.createDatabase("copy") + PATIENT;
       String file = directory.resolve("dump.sql").toString();
 
       assertThat(run("dump", original, file)).doesNotContain("Only Lockstep loads");
@@ -56,7 +56,7 @@ final class CollationsInDumpsIT {
   @Test
   void psqlSkipsAnIndexOnUnaccent(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1)) {
-      String url = cluster.jdbcUrl() + DIALECT;
+      String url = cluster.jdbcUrl() + PATIENT;
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Materialized views, and tables and indexes that call functions, survive dumps and backups. */
 @Tag("slow")
 final class ComputedObjectsImportIT {
-  private static final String DIALECT = "?dialect=postgresql15&loginTimeout=3m";
+  private static final String PATIENT = "?loginTimeout=3m";
 
   /** The alphabetical order of the names differs from the order of the dependencies. */
   private static final String SCHEMA =
@@ -53,7 +53,7 @@ final class ComputedObjectsImportIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     cluster = LocalCluster.start(data, 1);
-    execute(cluster.jdbcUrl() + DIALECT, SCHEMA);
+    execute(cluster.jdbcUrl() + PATIENT, SCHEMA);
   }
 
   @AfterAll
@@ -64,7 +64,7 @@ final class ComputedObjectsImportIT {
   @Test
   void ownDumpIsImported() throws Exception {
     Path file = directory.resolve("dump.sql");
-    assertThat(run("dump", cluster.jdbcUrl() + DIALECT, file.toString()))
+    assertThat(run("dump", cluster.jdbcUrl() + PATIENT, file.toString()))
         .doesNotContain("Only Lockstep loads", "Left out");
 
     assertWorksAfterImport(file, "dumped");
@@ -89,7 +89,7 @@ final class ComputedObjectsImportIT {
   }
 
   private static void assertWorksAfterImport(Path file, String database) throws Exception {
-    String copy = cluster.createDatabase(database) + DIALECT;
+    String copy = cluster.createDatabase(database) + PATIENT;
     assertThat(run("import", file.toString(), copy)).doesNotContain("Left out");
 
     assertThat(values(copy, "SELECT matviewname || ':' || ispopulated FROM pg_matviews ORDER BY 1"))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Imports of SQLite files and their dumps: what the cluster holds after success and after a
- * refusal.
+ * Imports of SQLite files and their dumps into SQLite's kind: what the cluster holds after success
+ * and after a refusal.
  */
 @Tag("slow")
 final class DumpImportIT {
@@ -37,7 +38,7 @@ final class DumpImportIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new ImportCluster(shared);
+    cluster = new ImportCluster(shared, /* isStandardMode= */ false);
   }
 
   @AfterAll
@@ -217,7 +218,7 @@ final class DumpImportIT {
                 "WITH RECURSIVE c(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c WHERE n < 12000)"
                     + " INSERT INTO many SELECT n FROM c"));
     TableImport tables =
-        new TableImport(file, new ImportOptions(StandardCharsets.UTF_8, false, false));
+        new TableImport(file, new ImportOptions(StandardCharsets.UTF_8, false, false), Map.of());
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       assertThatThrownBy(
               () -> tables.run(connection, (doing, how) -> Thread.currentThread().interrupt()))

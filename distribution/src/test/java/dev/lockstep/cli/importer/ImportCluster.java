@@ -26,7 +26,11 @@ final class ImportCluster implements AutoCloseable {
   private final LocalCluster cluster;
 
   ImportCluster(Path directory) throws Exception {
-    this.cluster = LocalCluster.start(directory, 1);
+    this(directory, true);
+  }
+
+  ImportCluster(Path directory, boolean isStandardMode) throws Exception {
+    this.cluster = LocalCluster.start(directory, 1, node -> node.withStandardMode(isStandardMode));
     cluster.awaitLeader(LEADER_TIMEOUT);
   }
 

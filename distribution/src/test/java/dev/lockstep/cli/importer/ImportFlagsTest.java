@@ -42,11 +42,13 @@ final class ImportFlagsTest {
   void flagsForSqlFilesBecomeOptions() {
     DumpFlags flags =
         CommandLine.populateCommand(
-            new DumpFlags(), "--dialect=mysql", "--large-objects=t.a", "--strict");
+            new DumpFlags(),
+            "--dialect=mysql",
+            "--large-objects=t.a",
+            "--strict",
+            "--keep-schemas");
 
-    assertThat(flags.options("db1:7400/shop", 5))
-        .isEqualTo(new ScriptOptions(DumpDialect.mysql, List.of("t.a"), false, false, true, 5));
-    assertThat(new DumpFlags().options("db1:7400/shop?dialect=postgresql15", 1))
-        .isEqualTo(new ScriptOptions(null, List.of(), false, true, false, 1));
+    assertThat(flags.options(5))
+        .isEqualTo(new ScriptOptions(DumpDialect.mysql, List.of("t.a"), true, 5));
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An imported view divides as in PostgreSQL, whatever the URL of the import was. */
+/** An imported view divides as in PostgreSQL. */
 @Tag("slow")
 final class ImportedQuotientsIT {
   private static final String DUMP =
@@ -28,8 +28,7 @@ final class ImportedQuotientsIT {
   @Test
   void viewKeepsAllDigits(@TempDir Path directory) throws Exception {
     try (LocalCluster node = LocalCluster.start(directory.resolve("data"), 1);
-        Connection connection =
-            DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql15")) {
+        Connection connection = DriverManager.getConnection(node.jdbcUrl())) {
       Path dump = Files.writeString(directory.resolve("pg.sql"), DUMP);
 
       assertThat(

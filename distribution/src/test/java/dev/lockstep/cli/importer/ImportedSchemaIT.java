@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.cli.importer.ImportCluster.Run;
 import dev.lockstep.importer.api.ImportOptions;
 import dev.lockstep.importer.api.Progress;
+import dev.lockstep.importer.api.ScriptOptions;
 import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.postgres.PostgresImport;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ImportedSchemaIT {
   private static final Path SCRIPTS = Path.of("src/test/resources/dev/lockstep/cli/importer");
   private static final String HEAD = "-- PostgreSQL database dump\n";
-  private static final String NEW_DIALECT = "?dialect=postgresql15";
+
   private static final String OURS = " IN ('public', 'audit')";
 
   /** PostgreSQL respells expressions, so these queries tell only whether there is one. */
@@ -82,7 +83,7 @@ final class ImportedSchemaIT {
   @BeforeEach
   void createDatabase() throws Exception {
     String name = "d" + ++databases;
-    cluster.execute("CREATE DATABASE " + name + " sql_mode = standard");
+    cluster.execute("CREATE DATABASE " + name);
     url = cluster.jdbcUrl().replaceFirst("[^/]*$", name);
   }
 
@@ -95,10 +96,7 @@ final class ImportedSchemaIT {
     String report =
         succeeded(
             ImportCluster.run(
-                "import",
-                SCRIPTS.resolve("library-dump.sql").toString(),
-                url + NEW_DIALECT,
-                "--strict"));
+                "import", SCRIPTS.resolve("library-dump.sql").toString(), url, "--strict"));
 
     assertThat(report)
         .startsWith("5 tables with 4 rows were imported\n2 routines were created\n3 views were")
@@ -134,20 +132,7 @@ final class ImportedSchemaIT {
 
   @Test
   @Tag("slow")
-  void withoutKeepSchemasAllGoesIntoPublic() throws Exception {
-    String report = succeeded(load(SCRIPTS.resolve("library-dump.sql")));
-
-    assertThat(report)
-        .contains("audit.loan to audit_loan", "function audit.note: it uses audit.loan")
-        .endsWith("2 definitions were left out.\n");
-    assertThat(rows(url, "SELECT title FROM recent")).containsExactly("Emma");
-    assertThat(rows(url, "INSERT INTO audit_loan DEFAULT VALUES RETURNING id"))
-        .containsExactly("2");
-  }
-
-  @Test
-  @Tag("slow")
-  void onlySchemaOfAnOldDumpIsKeptOrBecomesASecondName() throws Exception {
+  void onlySchemaOfAnOldDumpIsKept() throws Exception {
     String dump =
         """
         CREATE SCHEMA app;
@@ -164,12 +149,27 @@ final class ImportedSchemaIT {
         CREATE INDEX note_edits ON note USING btree (edits);
         CREATE TRIGGER touched BEFORE INSERT ON note FOR EACH ROW EXECUTE PROCEDURE touch();
         """;
-    for (String flag : List.of("--keep-schemas", "--dialect=postgresql")) {
-      createDatabase();
-      succeeded(load(dump, flag, "--strict"));
-      assertThat(rows(url, "INSERT INTO app.note DEFAULT VALUES RETURNING *"))
-          .containsExactly("8|1");
-    }
+
+    succeeded(load(dump, "--keep-schemas", "--strict"));
+
+    assertThat(rows(url, "INSERT INTO app.note DEFAULT VALUES RETURNING *")).containsExactly("8|1");
+    assertThatThrownBy(() -> rows(url, "SELECT * FROM public.note"))
+        .hasFieldOrPropertyWithValue("SQLState", "42P01");
+  }
+
+  @Test
+  @Tag("slow")
+  void namesThatDifferOnlyInCaseGetNumbers() throws Exception {
+    String dump =
+        """
+        CREATE TABLE public.t (n integer);
+        CREATE TABLE public."T" (n integer);
+        CREATE VIEW public.v AS SELECT "T".n FROM public."T";
+        INSERT INTO public."T" VALUES (2);
+        """;
+
+    assertThat(succeeded(load(dump, "--strict"))).contains("T to T_2");
+    assertThat(rows(url, "SELECT n FROM v UNION ALL SELECT n FROM t")).containsExactly("2");
   }
 
   @Test
@@ -258,7 +258,7 @@ final class ImportedSchemaIT {
     String dangling = dump.replace("1\t1\tEmma", "1\t9\tEmma");
     String unchecked = dump.replace("\tnovel\t", "\tplay\t");
 
-    assertThat(failed(load(dangling, "--keep-schemas")))
+    assertThat(failed(load(dangling)))
         .contains("table book: 1 row refers to a row of author", "nothing was imported");
     assertIsEmpty();
     assertThat(failed(load(unchecked))).contains("volume_kind_check", "nothing was imported");
@@ -269,8 +269,7 @@ final class ImportedSchemaIT {
   @Tag("slow")
   void tablesAreHiddenUntilTheEndAndAKilledImportIsUndone() throws Exception {
     Path dump = SCRIPTS.resolve("library-dump.sql");
-    try (Connection killed =
-        DriverManager.getConnection(url + "?dialect=postgresql15&autosave=always")) {
+    try (Connection killed = DriverManager.getConnection(url + "?autosave=always")) {
       Progress killer =
           (doing, how) -> {
             if (doing.startsWith("creating routines")) {
@@ -281,8 +280,7 @@ final class ImportedSchemaIT {
           new PostgresImport(
               dump,
               new ImportOptions(StandardCharsets.UTF_8, false, false),
-              new PostgresImport.Choices(List.of(), true, false, 1),
-              killed,
+              new ScriptOptions(null, List.of(), false, 1),
               killed,
               killer,
               new ImportReport());
@@ -290,11 +288,11 @@ final class ImportedSchemaIT {
     }
     assertThatThrownBy(() -> rows(url, "SELECT * FROM book")).hasMessageContaining("no such table");
 
-    succeeded(load(dump, "--keep-schemas", "--strict"));
+    succeeded(load(dump, "--strict"));
 
     assertThat(rows(url, "SELECT name FROM sqlite_schema WHERE name LIKE '%lockstep_import%'"))
         .isEmpty();
-    assertThat(failed(load(dump, "--keep-schemas"))).contains("already has the sequence");
+    assertThat(failed(load(dump))).contains("already has the sequence");
   }
 
   @Test
@@ -358,7 +356,7 @@ final class ImportedSchemaIT {
   /** Runs SQL as an application does, and returns each row with | between its values. */
   private static List<String> rows(String url, String sql) throws SQLException {
     List<String> rows = new ArrayList<>();
-    try (Connection connection = DriverManager.getConnection(url + NEW_DIALECT);
+    try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       ResultSet result = statement.execute(sql) ? statement.getResultSet() : null;
       while (result != null && result.next()) {

@@ -20,7 +20,6 @@ final class ImportedTypesIT {
     Path backup = directory.resolve("backup.db");
     try (ImportCluster cluster = new ImportCluster(directory.resolve("cluster"))) {
       cluster.execute(
-          "ALTER DATABASE SET sql_mode = standard",
           "CREATE TYPE mood AS ENUM ('sad', 'glad')",
           "CREATE DOMAIN age AS INT CHECK (VALUE >= 0)",
           "CREATE TABLE other (id SERIAL PRIMARY KEY)",

@@ -42,10 +42,7 @@ class ImportedValuesIT {
   @BeforeAll
   void start(@TempDir Path shared) throws Exception {
     directory = shared;
-    cluster = new ImportCluster(shared.resolve("cluster"));
-    if (isStandardMode()) {
-      cluster.execute("ALTER DATABASE SET sql_mode = standard");
-    }
+    cluster = new ImportCluster(shared.resolve("cluster"), isStandardMode());
   }
 
   @AfterAll
@@ -70,7 +67,7 @@ class ImportedValuesIT {
     assertRowsOfShop();
     assertRulesOfShop();
     assertThat(report)
-        .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
+        .contains("merged into one table: reading, visit")
         .contains(
             "ROW LEVEL SECURITY",
             "1 view was created",
@@ -80,7 +77,8 @@ class ImportedValuesIT {
     assertThat(report.contains("interval became TEXT")).isEqualTo(!isStandardMode());
     assertThat(report.contains("EXCLUDE")).isEqualTo(!isStandardMode());
     assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());
-    assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
+    assertThat(report.contains("audit.bill to audit_bill")).isEqualTo(!isStandardMode());
+    assertThat(report.contains("of SQLite's kind")).isEqualTo(!isStandardMode());
     assertThat(report.contains("DEFAULT (CURRENT_DATE + 7) of bill.due"))
         .isEqualTo(!isStandardMode());
     assertAnswer("SELECT count(*) FROM open_bill", "3");
@@ -121,6 +119,7 @@ class ImportedValuesIT {
         DROP VIEW IF EXISTS public.top;
         DROP VIEW IF EXISTS audit.base;
         DROP TABLE IF EXISTS audit.t, public.t;
+        CREATE SCHEMA audit;
         CREATE TYPE public.level AS ENUM ('low', 'high');
         CREATE VIEW public.top AS SELECT NULL::integer AS n;
         CREATE TABLE public.t (n integer);
@@ -158,14 +157,22 @@ class ImportedValuesIT {
     // The standard mode has enums and intervals, but no large objects.
     String typed =
         isStandardMode() ? dump.formatted("oid", "oid") : dump.formatted("level", "interval");
-    assertThat(succeeded(load("a.sql", typed)))
+    String report = succeeded(load("a.sql", typed));
+    assertThat(report)
         .contains("view a: it computes with grade", "view b: it computes with i")
         .contains("view c: it would miss the rows of capital", "view d: it calls abs")
         .contains(
             isStandardMode() ? "view e: no such table: a" : "view e: it reads a",
-            "view f: its WITH clause would hide t",
             "view g: no such column");
-    assertAnswer("SELECT name FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%'", "kept");
+    if (isStandardMode()) {
+      cluster.execute("INSERT INTO t (s) VALUES ('stored')");
+      assertAnswer("SELECT s FROM f", "stored");
+    } else {
+      assertThat(report).contains("view f: its WITH clause would hide t");
+    }
+    assertAnswer(
+        "SELECT name FROM sqlite_schema WHERE sql LIKE 'CREATE VIEW%' ORDER BY 1",
+        isStandardMode() ? "f|kept" : "kept");
   }
 
   @Test
@@ -196,6 +203,10 @@ class ImportedValuesIT {
     assertRefused("INSERT INTO t (mail) VALUES ('anna@x')", "UNIQUE");
   }
 
+  private String auditedBills() {
+    return isStandardMode() ? "audit.bill" : "audit_bill";
+  }
+
   private void assertRowsOfShop() throws SQLException {
     assertAnswer("SELECT kwh FROM reading ORDER BY id", "10|20");
     assertAnswer("SELECT sum(guests) FROM visit", "3");
@@ -203,7 +214,7 @@ class ImportedValuesIT {
     assertAnswer("SELECT max(pieces) FROM bill", "100");
     assertAnswer("SELECT id FROM bill WHERE share IN (2.5, 0.08) ORDER BY id", "100|101");
     assertAnswer("SELECT note FROM credit", "first");
-    assertAnswer("SELECT bill FROM audit_bill", "100");
+    assertAnswer("SELECT bill FROM " + auditedBills(), "100");
     assertAnswer("SELECT id FROM customer WHERE country = 'de' AND nick = 'ANN' AND active", "1");
     assertAnswer("SELECT t FROM sample WHERE m = -1234.5", "a\tb\nc\\N \\. it's; Zoë");
     assertAnswer("SELECT hex(b) || bits || typeof(j) FROM sample WHERE f > 1e200", "00FF010text");
@@ -223,7 +234,7 @@ class ImportedValuesIT {
     assertRefused("UPDATE bill SET pieces = -1", isStandardMode() ? "quantity_check" : "CHECK");
     assertRefused(
         "UPDATE bill SET pieces = NULL", isStandardMode() ? "domain quantity" : "NOT NULL");
-    assertRefused("UPDATE audit_bill SET bill = 1", "FOREIGN KEY");
+    assertRefused("UPDATE " + auditedBills() + " SET bill = 1", "FOREIGN KEY");
   }
 
   @Test
@@ -263,7 +274,8 @@ class ImportedValuesIT {
 
     assertAnswer(
         "SELECT concat_ws(', ', a, b, c, d) FROM t",
-        "2026-03-01 10:00:00, 2026-03-01 08:00:00, 10:00:00, false");
+        "2026-03-01 10:00:00, 2026-03-01 08:00:00%s, 10:00:00, false"
+            .formatted(isStandardMode() ? "+00" : ""));
   }
 
   @Test
@@ -333,7 +345,7 @@ class ImportedValuesIT {
     if (isStandardMode()) {
       assertThat(succeeded(run)).contains("1 table");
     } else {
-      assertThat(failed(run)).contains("add sqlMode=standard");
+      assertThat(failed(run)).contains("is of PostgreSQL's kind");
     }
   }
 

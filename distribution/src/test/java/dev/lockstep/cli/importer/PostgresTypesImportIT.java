@@ -42,7 +42,6 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     cluster = new ImportCluster(data);
-    cluster.execute("ALTER DATABASE SET sql_mode = standard");
   }
 
   @AfterAll
@@ -113,8 +112,7 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
   }
 
   private static Object firstNewKey(String table) throws Exception {
-    try (Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql");
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = connection.createStatement();
         ResultSet key =
             statement.executeQuery("INSERT INTO " + table + " DEFAULT VALUES RETURNING id")) {
@@ -139,8 +137,7 @@ high {low,"it's from hell"} Ann@example.org {"n": 1.50, "kind": "bug"} {"a" :1} 
                 """));
 
     assertThat(report).doesNotContain("Left out", "Changed");
-    try (Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql");
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute("SET TIME ZONE 'Pacific/Kiritimati'");
       connection.setAutoCommit(false);

@@ -25,7 +25,6 @@ final class RoutinesImportIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     cluster = new ImportCluster(data);
-    cluster.execute("ALTER DATABASE SET sql_mode = standard");
   }
 
   @AfterAll
@@ -37,8 +36,8 @@ final class RoutinesImportIT {
   @BeforeEach
   void importDump() throws Exception {
     assertThat(succeeded(cluster.load(Path.of(getClass().getResource("bank-clean.sql").toURI()))))
-        .contains("9 routines were created", "1 view was created", "3 triggers were created")
-        .contains("procedure forget: it uses audit.journal");
+        .contains("10 routines were created", "1 view was created", "3 triggers were created")
+        .doesNotContain("procedure forget");
   }
 
   @Test

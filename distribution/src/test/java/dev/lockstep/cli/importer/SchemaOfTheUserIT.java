@@ -34,9 +34,9 @@ final class SchemaOfTheUserIT {
   @Test
   void importAndDumpKeepEachTableInItsSchema(@TempDir Path directory) throws Exception {
     try (LocalCluster node = LocalCluster.start(directory.resolve("data"), 1)) {
-      String url = node.jdbcUrl() + "?dialect=postgresql15";
+      String url = node.jdbcUrl();
       execute(url, "CREATE USER app SUPERUSER PASSWORD 'long-enough'");
-      url += "&realSchemas=true&user=app&password=long-enough";
+      url += "?user=app&password=long-enough";
 
       run("import", Files.writeString(directory.resolve("pg.sql"), DUMP).toString(), url);
       assertThat(execute(url, BOTH)).isEqualTo("app public");

@@ -1,4 +1,4 @@
--- What only Lockstep has. It is created without a dialect.
+-- What only Lockstep has.
 CREATE TABLE Album (
   AlbumId INTEGER PRIMARY KEY AUTOINCREMENT, Title NVARCHAR(20) COLLATE NOCASE, Added DATETIME,
   Liked BOOLEAN DEFAULT 0, Twice BIGINT AS (AlbumId * 2), Cover BLOB, Anything,

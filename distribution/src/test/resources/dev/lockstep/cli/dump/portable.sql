@@ -1,4 +1,4 @@
--- A database that PostgreSQL can hold too. It is created with dialect=postgresql.
+-- A database that PostgreSQL can hold too.
 CREATE TYPE mood AS ENUM ('sad', 'it''s ok', 'glad');
 ALTER TYPE mood ADD VALUE 'calm' BEFORE 'glad';
 CREATE DOMAIN amount AS NUMERIC(10,2) NOT NULL DEFAULT 0 CHECK (VALUE >= 0);

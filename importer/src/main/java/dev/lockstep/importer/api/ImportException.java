@@ -24,4 +24,12 @@ public final class ImportException extends Exception {
     return "the database already has the %s %s; nothing was imported. Import into a new database, or drop the %1$s first"
         .formatted(kind, name);
   }
+
+  /** Returns the refusal of a dump or backup of PostgreSQL's kind by a database of SQLite's. */
+  public static ImportException needsPostgresKind(String file) {
+    return new ImportException(
+        file
+            + " is of PostgreSQL's kind, and the database of SQLite's; import it after 'CREATE"
+            + " DATABASE name sql_mode = standard'. Nothing was imported");
+  }
 }

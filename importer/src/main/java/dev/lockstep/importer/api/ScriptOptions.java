@@ -7,25 +7,18 @@ import java.util.List;
  *
  * @param dialect null if it is to be detected
  * @param largeObjectColumns the columns, as TABLE.COLUMN, that hold numbers of large objects
- * @param keepsSchemas whether the user has asked to keep the schemas of a PostgreSQL dump
- * @param hasSchemasInUrl whether the URL has the dialect with which a database can have several
- *     schemas
  * @param isStrict whether nothing is imported if a definition would be left out
  * @param fromLine the line at which to start; earlier statements are skipped
  */
 public record ScriptOptions(
-    DumpDialect dialect,
-    List<String> largeObjectColumns,
-    boolean keepsSchemas,
-    boolean hasSchemasInUrl,
-    boolean isStrict,
-    long fromLine) {
+    DumpDialect dialect, List<String> largeObjectColumns, boolean isStrict, long fromLine) {
+
   public ScriptOptions {
     largeObjectColumns = List.copyOf(largeObjectColumns);
   }
 
   /** Whether the user has chosen something that only the translation of an SQL file can do. */
   public boolean needsTranslation() {
-    return dialect != null || !largeObjectColumns.isEmpty() || keepsSchemas;
+    return dialect != null || !largeObjectColumns.isEmpty();
   }
 }

@@ -23,19 +23,28 @@ final class CsvParameters {
   private final TargetSettings target;
   private final StandardValues conversion;
   private final ImportReport report;
+  private final boolean followsSession;
 
   /**
    * Creates a converter for the table.
    *
    * @param report records values that the standard SQL mode would round or reject
+   * @param followsSession whether the session reads the timestamps, as it would in an INSERT.
+   *     Otherwise one with an offset is stored in UTC, and the session must be in that zone
    */
-  CsvParameters(Connection connection, String table, CsvTable rows, ImportReport report)
+  CsvParameters(
+      Connection connection,
+      String table,
+      CsvTable rows,
+      ImportReport report,
+      boolean followsSession)
       throws SQLException {
     this.columns = rows.columns();
     this.kinds = rows.kinds();
     this.target = TargetSettings.of(connection);
     this.conversion = new StandardValues(target, connection, table, report);
     this.report = report;
+    this.followsSession = followsSession;
   }
 
   List<Object> of(List<Object> values, SourcePosition place) {
@@ -47,7 +56,7 @@ final class CsvParameters {
       Object stored = conversion.convert(value, columns.get(i));
       // A stored time has lost its offset, so a session with a zone would take it for a local one.
       boolean staysAsWritten =
-          stored != null && target.hasSessionZone() && conversion.holdsTimestamps(columns.get(i));
+          stored != null && followsSession && conversion.holdsTimestamps(columns.get(i));
       parameters.add(staysAsWritten ? values.get(i) : stored);
     }
     return parameters;

@@ -38,12 +38,26 @@ public final class RowImport implements Import {
   /** The name as the user has typed it, perhaps with a schema. */
   private final String typed;
 
-  /** An import with the default options. */
+  private final boolean followsSession;
+
+  /** An import with the default options, in a user's session and its time zone. */
   public RowImport(Path file, String table) {
-    this(file, new ImportOptions(StandardCharsets.UTF_8, false, false), CsvOptions.DEFAULTS, table);
+    this(
+        file,
+        new ImportOptions(StandardCharsets.UTF_8, false, false),
+        CsvOptions.DEFAULTS,
+        table,
+        true);
   }
 
+  /** An import on a connection of its own, in UTC. */
   public RowImport(Path file, ImportOptions options, CsvOptions csv, String table) {
+    this(file, options, csv, table, false);
+  }
+
+  private RowImport(
+      Path file, ImportOptions options, CsvOptions csv, String table, boolean followsSession) {
+    this.followsSession = followsSession;
     this.file = file;
     this.options = options;
     this.csv = csv;
@@ -80,7 +94,7 @@ public final class RowImport implements Import {
     CsvTable rows =
         CsvTable.examine(file, options.charset(), csv, table, columns(connection, stored));
     ImportReport report = new ImportReport();
-    CsvParameters parameters = new CsvParameters(connection, stored, rows, report);
+    CsvParameters parameters = new CsvParameters(connection, stored, rows, report, followsSession);
     if (TargetSettings.of(connection).isStandardMode() && !options.acceptDataLoss()) {
       // Before inserting anything, convert all rows once to find values that the column types would
       // round or reject.

@@ -7,9 +7,7 @@ public enum Audience {
   BOTH,
   POSTGRESQL,
   LOCKSTEP,
-  /**
-   * Lockstep, on a connection without {@code dialect=postgresql}, which keeps capitals in names.
-   */
+  /** Only in dumps of format 1: Lockstep, which must read names and labels as SQLite does. */
   LOCKSTEP_WITHOUT_DIALECT;
 
   /** Returns the name of the {@code psql} variable that says whether the statement runs. */

@@ -6,19 +6,27 @@ import dev.lockstep.importer.api.ImportException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
-/** The first line of a dump, which names its format and SQL mode, and its last line. */
-public final class DumpFrame {
+/**
+ * The first line of a dump, which names its format and its database's kind, and its last line.
+ *
+ * @param format 1 up to 0.5.0. Format 2 has the database's settings, and implies no keys. Dumps of
+ *     SQLite's kind have not changed, and so keep format 1
+ */
+public record DumpFrame(int format, boolean isStandardMode) {
   static final String LAST_LINE = "-- The dump is complete.";
 
   private static final String TITLE = "-- Lockstep database dump, ";
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
   private static final int LINE_BYTES_MAX = 100;
 
-  private DumpFrame() {}
+  static DumpFrame newest(boolean isStandardMode) {
+    return new DumpFrame(isStandardMode ? FORMAT : 1, isStandardMode);
+  }
 
-  static String firstLine(boolean isStandardMode) {
-    return TITLE + "format " + FORMAT + ", SQL mode " + (isStandardMode ? "standard" : "sqlite");
+  String firstLine() {
+    return TITLE + "format " + format + ", SQL mode " + (isStandardMode ? "standard" : "sqlite");
   }
 
   /** Whether {@code lockstep dump} has written this file. */
@@ -26,14 +34,15 @@ public final class DumpFrame {
     return head(file).startsWith(TITLE);
   }
 
-  /** Whether the dump is one of the standard mode. Throws if it has a later format. */
-  public static boolean isStandardMode(Path file) throws IOException, ImportException {
+  /** Reads the first line. Throws if the dump has a later format. */
+  public static DumpFrame of(Path file) throws IOException, ImportException {
     String line = head(file).lines().findFirst().orElse("");
-    if (!line.equals(firstLine(true)) && !line.equals(firstLine(false))) {
-      throw new ImportException(
-          file + " has a format that only a later version can read; nothing was imported");
-    }
-    return line.equals(firstLine(true));
+    return Stream.of(newest(true), newest(false), new DumpFrame(1, true))
+        .filter(frame -> frame.firstLine().equals(line))
+        .findFirst()
+        .orElseThrow(() ->
+            new ImportException(
+                file + " has a format that only a later version can read; nothing was imported"));
   }
 
   /** Throws if the dump lacks its last line. */

@@ -4,6 +4,7 @@ import dev.lockstep.sql.syntax.text.QualifiedText;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Writes the lines of a dump. Not thread-safe. */
 public final class DumpWriter {
@@ -13,27 +14,36 @@ public final class DumpWriter {
   private final Writer out;
   private final boolean isStandardMode;
   private final QualifiedText names;
+  private final UnaryOperator<String> references;
   private Audience audience = Audience.BOTH;
 
-  /** Writes the head of a dump. */
-  public DumpWriter(Writer out, boolean isStandardMode, QualifiedText names) throws IOException {
+  /**
+   * Writes the head of a dump.
+   *
+   * @param references adapts each statement that PostgreSQL runs to the names which it has there
+   */
+  public DumpWriter(
+      Writer out, boolean isStandardMode, QualifiedText names, UnaryOperator<String> references)
+      throws IOException {
     this.names = names;
+    this.references = references;
     this.out = out;
     this.isStandardMode = isStandardMode;
-    line(DumpFrame.firstLine(isStandardMode));
+    line(DumpFrame.newest(isStandardMode).firstLine());
     line("-- Load it with: lockstep import FILE HOST:PORT/DATABASE");
     if (isStandardMode) {
       line("--            or: psql -v ON_ERROR_STOP=1 -f FILE DATABASE");
       line("");
       line("\\set " + Audience.POSTGRESQL.variable() + " on");
       line("\\set " + Audience.LOCKSTEP.variable() + " off");
-      line("\\set " + Audience.LOCKSTEP_WITHOUT_DIALECT.variable() + " off");
     }
   }
 
   /** Writes a statement, which is given with stored names and without its semicolon. */
   public void statement(Audience runners, String sql) throws IOException {
-    storedStatement(runners, names.of(sql));
+    String qualified = names.of(sql);
+    storedStatement(
+        runners, runners == Audience.LOCKSTEP ? qualified : references.apply(qualified));
   }
 
   /** Writes a statement that must keep its stored names, because a virtual table reads them. */

@@ -3,6 +3,7 @@ package dev.lockstep.importer.foreign;
 import dev.lockstep.importer.dialect.DumpName;
 import dev.lockstep.importer.dialect.DumpTokens;
 import dev.lockstep.importer.foreign.DumpType.Notation;
+import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
@@ -87,7 +88,7 @@ final class DumpTypes {
   }
 
   /** Parses a MySQL type declaration, and sets the column's type accordingly. */
-  static void readMySql(DumpTokens in, DumpColumn column) {
+  static void readMySql(DumpTokens in, DumpColumn column, TargetSettings target) {
     in.skip("NATIONAL");
     String type = in.keyword();
     type = in.skip("VARYING") ? "VARCHAR" : type;
@@ -101,6 +102,8 @@ final class DumpTypes {
     String size = size(in);
     in.skip("SIGNED");
     column.isUnsigned = in.skip("UNSIGNED");
+    // Such a column holds instants, which PostgreSQL's kind would take for local times.
+    type = type.equals("TIMESTAMP") && target.isStandardMode() ? "TIMESTAMPTZ" : type;
     column.type = mySql(type, size, column.isUnsigned);
   }
 
@@ -131,7 +134,7 @@ final class DumpTypes {
           "NCHAR",
           "NVARCHAR" ->
           DumpType.of(type + size);
-      case "TIMESTAMP" -> DumpType.of(type + size).written(Notation.INSTANT);
+      case "TIMESTAMP", "TIMESTAMPTZ" -> DumpType.of(type + size).written(Notation.INSTANT);
       case "TINYTEXT", "TEXT", "MEDIUMTEXT", "LONGTEXT" -> DumpType.TEXT;
       case "BINARY", "VARBINARY", "TINYBLOB", "BLOB", "MEDIUMBLOB", "LONGBLOB" ->
           DumpType.of("BLOB");

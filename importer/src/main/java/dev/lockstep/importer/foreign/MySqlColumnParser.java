@@ -41,7 +41,7 @@ final class MySqlColumnParser {
     if (in.isAt("SERIAL")) {
       collector.addIdentity(List.of(), List.of());
     }
-    DumpTypes.readMySql(in, column);
+    DumpTypes.readMySql(in, column, context.target());
     collate(table.defaultCollation);
     readClauses(in);
   }

@@ -25,7 +25,7 @@ final class CreatedObjects {
   void note(Words sql) throws SQLException {
     if (!sql.are(0, "CREATE") || isInFurtherSchema(sql)) {
       return;
-    } else if (OwnDumpImport.createsFurtherSchema(sql)) {
+    } else if (sql.are(1, "SCHEMA")) {
       schemas.add(sql.text(2, 3));
       return;
     }

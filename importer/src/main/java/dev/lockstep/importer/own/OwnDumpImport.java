@@ -2,14 +2,18 @@ package dev.lockstep.importer.own;
 
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.api.Progress;
-import dev.lockstep.importer.core.DialectConnection;
 import dev.lockstep.importer.core.Import;
+import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpFrame;
 import dev.lockstep.importer.dumpformat.DumpScanner;
-import dev.lockstep.importer.dumpformat.ImpliedKey;
+import dev.lockstep.importer.meaning.MergedStars;
+import dev.lockstep.importer.meaning.SqliteMeaning;
+import dev.lockstep.importer.meaning.UtcKeys;
 import dev.lockstep.importer.shared.Counts;
+import dev.lockstep.importer.shared.GuardSettings;
 import dev.lockstep.importer.shared.TargetSettings;
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,32 +27,41 @@ import java.sql.Statement;
  * import drops what it has created.
  */
 public final class OwnDumpImport implements Import {
+  private static final String UNKNOWN_ORDER =
+      "the dump does not tell the order of these views' columns; their * has the columns of USING"
+          + " or NATURAL first, as in PostgreSQL";
+
   private final Path file;
-  private final DialectConnection dialect;
+
   private final CreatedObjects created = new CreatedObjects();
-  private boolean isStandardMode;
+  private final ImportReport report = new ImportReport();
+  private DumpFrame frame;
+  private GuardSettings settings = GuardSettings.UPGRADED;
   private long tables;
   private long rows;
 
-  public OwnDumpImport(Path file, DialectConnection dialect) {
+  public OwnDumpImport(Path file) {
     this.file = file;
-    this.dialect = dialect;
   }
 
   @Override
   public String run(Connection connection, Progress progress)
       throws IOException, SQLException, ImportException {
-    isStandardMode = DumpFrame.isStandardMode(file);
+    frame = DumpFrame.of(file);
     DumpFrame.requireComplete(file);
     requireMode(TargetSettings.of(connection).isStandardMode());
-    if (isStandardMode) {
+    boolean wasEmpty = GuardSettings.isEmpty(connection);
+    if (frame.isStandardMode()) {
       connection.setSchema("public");
     }
     // In SQLite's mode, foreign keys are part of their tables, and so precede the rows.
     execute(connection, "PRAGMA foreign_keys = OFF");
-    try (DumpScanner dump = new DumpScanner(file, isStandardMode)) {
+    try (DumpScanner dump = new DumpScanner(file, frame.isStandardMode())) {
       try {
         load(dump, connection, progress);
+        if (frame.isStandardMode()) {
+          settings.giveTo(connection, wasEmpty, report);
+        }
       } catch (SQLException e) {
         throw new ImportException(dump.place() + ": " + e.getMessage(), e);
       }
@@ -59,27 +72,26 @@ public final class OwnDumpImport implements Import {
         + " with "
         + Counts.of(rows, "row")
         + (tables == 1 ? " was" : " were")
-        + " imported";
+        + " imported"
+        + report.text();
   }
 
   private void requireMode(boolean isTargetStandard) throws ImportException {
-    if (isStandardMode && !isTargetStandard) {
+    if (frame.isStandardMode() && !isTargetStandard) {
+      throw ImportException.needsPostgresKind(file.toString());
+    } else if (!frame.isStandardMode() && isTargetStandard) {
       throw new ImportException(
           file
-              + " is in the standard mode, and the database is not; add sqlMode=standard to the"
-              + " URL. Nothing was imported");
-    } else if (!isStandardMode && isTargetStandard) {
-      throw new ImportException(
-          file
-              + " is in SQLite's mode, and the database is not; import it after 'CREATE DATABASE"
-              + " name sql_mode = sqlite'. Nothing was imported");
+              + " is of SQLite's kind, and the database of PostgreSQL's; import it into a cluster"
+              + " that was founded with --sql-mode sqlite, or after 'CREATE DATABASE name sql_mode"
+              + " = sqlite'. Nothing was imported");
     }
   }
 
   private void load(DumpScanner dump, Connection connection, Progress progress)
       throws IOException, SQLException, ImportException {
     long size = Files.size(file);
-    Runnable report = () -> progress.at(file.getFileName().toString(), dump.chars(), size);
+    Runnable advance = () -> progress.at(file.getFileName().toString(), dump.chars(), size);
     for (String sql = dump.nextStatement(); sql != null; sql = dump.nextStatement()) {
       if (Thread.interrupted()) {
         throw new ImportException(dump.place() + ": interrupted");
@@ -88,55 +100,42 @@ public final class OwnDumpImport implements Import {
       if (words.are(0, "COPY") && dump.audience() == Audience.POSTGRESQL) {
         dump.skipRows();
       } else if (words.are(0, "COPY")) {
-        rows += new CopiedRows(connection, words, isStandardMode).load(dump, report);
+        rows += new CopiedRows(connection, words, frame.isStandardMode()).load(dump, advance);
         tables++;
+      } else if (settings.after(words) != null) {
+        settings = settings.after(words);
       } else if (dump.audience() != Audience.POSTGRESQL && words.size() > 0) {
-        define(sql, dump.audience(), connection);
-        created.note(words);
+        Words meant = frame.isStandardMode() ? meant(words, dump.audience(), connection) : words;
+        execute(connection, meant.sql());
+        created.note(meant);
       }
-      report.run();
+      advance.run();
     }
   }
 
-  private void define(String sql, Audience audience, Connection plain) throws SQLException {
-    if (!isStandardMode || audience == Audience.LOCKSTEP_WITHOUT_DIALECT) {
-      execute(plain, sql);
-    } else if (createsFurtherSchema(Words.of(sql))) {
-      try (Connection withSchemas = dialect.openWithRealSchemas()) {
-        execute(withSchemas, sql);
-      }
-    } else if (ImpliedKey.isIn(sql)) {
-      try (Connection withKeys = dialect.openWithImpliedKeys()) {
-        withKeys.setSchema("public");
-        defineWithDialect(sql, withKeys, plain);
-      }
-    } else {
-      defineWithDialect(sql, dialect.get(), plain);
+  /** Returns what a database of PostgreSQL's kind must run for a statement of the dump. */
+  private Words meant(Words sql, Audience audience, Connection connection) throws SQLException {
+    if (sql.are(0, "CREATE", "SCHEMA", "IF", "NOT", "EXISTS") && sql.size() == 6) {
+      // The source has a second name for public, which no statement gives any more.
+      return Words.of(
+          "CREATE VIEW %s AS SELECT %s AS name"
+              .formatted(SchemaNameView.NAME, Words.string(sql.unquoted(5))));
+    } else if (frame.format() > 1) {
+      return sql;
     }
-  }
-
-  private static void defineWithDialect(String sql, Connection connection, Connection plain)
-      throws SQLException {
-    try {
-      execute(connection, sql);
-    } catch (SQLException e) {
-      // Only the dialect refuses an index or generated column that depends on the time zone.
-      if (!"42P17".equals(e.getSQLState())) {
-        throw e;
-      }
-      execute(plain, sql);
+    String keyed = ImpliedKey.declare(sql.sql());
+    if (audience == Audience.LOCKSTEP_WITHOUT_DIALECT) {
+      return Words.of(SqliteMeaning.of(keyed, connection));
+    } else if (sql.are(0, "CREATE", "VIEW") && MergedStars.count(keyed) > 0) {
+      report.changed(UNKNOWN_ORDER, sql.text(2, sql.afterName(2)));
     }
-  }
-
-  /** A dump gives {@code public} its second name with IF NOT EXISTS. */
-  static boolean createsFurtherSchema(Words sql) {
-    return sql.are(0, "CREATE", "SCHEMA") && sql.size() == 3;
+    return Words.of(keyed);
   }
 
   static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(sql);
+      UtcKeys.execute(statement, sql);
     }
   }
 }

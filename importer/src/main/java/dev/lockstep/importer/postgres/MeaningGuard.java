@@ -38,17 +38,9 @@ final class MeaningGuard {
 
   private final Set<String> leftOutRoutines = new HashSet<>();
 
-  /** Whether the names of the dump's schemas still work in the target. */
-  private boolean hasSchemas;
-
   MeaningGuard(DumpOutline outline, TargetNames names) {
     this.outline = outline;
     this.names = names;
-    this.hasSchemas = names.keepsSchemas();
-  }
-
-  void noteSecondName() {
-    hasSchemas = true;
   }
 
   void noteLeftOut(DumpName routine) {
@@ -109,11 +101,6 @@ final class MeaningGuard {
         throw new NotImportable("it uses " + name + ", which has another name now");
       }
     }
-    for (String word : hasSchemas ? Set.<String>of() : body) {
-      if (names.schemas().stream().anyMatch(schema -> word.startsWith(schema + "."))) {
-        throw new NotImportable("it uses " + word + ", which needs --keep-schemas");
-      }
-    }
     for (Map.Entry<DumpName, SubstitutedColumns> table : substituted.entrySet()) {
       for (String word : isIn(words, table.getKey()) ? words : Set.<String>of()) {
         if (table.getValue().contains(word)) {
@@ -125,7 +112,7 @@ final class MeaningGuard {
 
   private void checkView(DumpDefinition view, Set<String> words) throws NotImportable {
     checkTables(words);
-    checkCommonTables(view.first(), words);
+
     SubstitutedColumns columns = new SubstitutedColumns();
     substituted.forEach((source, ofSource) -> {
       if (isIn(words, source)) {
@@ -146,22 +133,6 @@ final class MeaningGuard {
       throw new NotImportable(e.error().message());
     }
     substituted.put(view.name(), columns);
-  }
-
-  /** Without their schemas, tables can be hidden by common tables of the same names. */
-  private void checkCommonTables(DumpTokens view, Set<String> words) throws NotImportable {
-    view.skipPast("AS");
-    while (!view.isEnd()) {
-      String name = SqlNames.lower(view.take().text());
-      if (view.isAt("AS")
-          && (view.peek(1).is("(") || view.peek(1).is("MATERIALIZED"))
-          && !names.keepsSchemas()
-          && outline.definitions().stream()
-              .map(DumpDefinition::name)
-              .anyMatch(each -> each != null && words.contains(each.schema() + "." + name))) {
-        throw new NotImportable("its WITH clause would hide " + name);
-      }
-    }
   }
 
   private void checkTables(Set<String> words) throws NotImportable {
@@ -186,7 +157,7 @@ final class MeaningGuard {
         && (name.isInDefaultSchema() || words.contains(SqlNames.lower(name.schema())));
   }
 
-  /** Returns the words of a text in lower case, and also each qualified name as a whole. */
+  /** Returns the words of a text in lower case. */
   private static Set<String> words(String text) {
     Set<String> words = new TreeSet<>();
     Matcher word = WORD.matcher(SqlNames.lower(text));
@@ -194,7 +165,6 @@ final class MeaningGuard {
       words.add(word.group(2));
       if (word.group(1) != null) {
         words.add(word.group(1));
-        words.add(word.group(1) + "." + word.group(2));
       }
     }
     return words;

@@ -4,6 +4,7 @@ import dev.lockstep.importer.api.DumpDialect;
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.api.ImportOptions;
 import dev.lockstep.importer.api.Progress;
+import dev.lockstep.importer.api.ScriptOptions;
 import dev.lockstep.importer.api.SourcePosition;
 import dev.lockstep.importer.core.ImportBatch;
 import dev.lockstep.importer.core.ImportReport;
@@ -48,58 +49,40 @@ public final class PostgresImport {
         public void execute(String sql, boolean insertsRows, SourcePosition place) {}
       };
 
-  /**
-   * The options that only SQL files have.
-   *
-   * @param largeObjectColumns columns, as TABLE.COLUMN, that hold numbers of large objects
-   * @param isStrict whether nothing is imported if a definition would be left out
-   * @param fromLine the line at which an earlier import is continued, or 1
-   */
-  public record Choices(
-      List<String> largeObjectColumns, boolean keepsSchemas, boolean isStrict, long fromLine) {}
-
   private final Path file;
   private final ImportOptions options;
-  private final Choices choices;
-  private final Connection forRows;
-  private final Connection forDefinitions;
+  private final ScriptOptions choices;
+  private final Connection connection;
   private final Progress progress;
   private final ImportReport report;
   private final LargeObjects largeObjects = new LargeObjects();
   private DumpOutline outline;
   private TargetNames names;
 
-  /**
-   * Prepares an import.
-   *
-   * @param forRows the user's connection, whose time zone decides how instants are stored
-   * @param forDefinitions a connection with PostgreSQL's dialect, as migrations have
-   */
   public PostgresImport(
       Path file,
       ImportOptions options,
-      Choices choices,
-      Connection forRows,
-      Connection forDefinitions,
+      ScriptOptions choices,
+      Connection connection,
       Progress progress,
       ImportReport report) {
     this.file = file;
     this.options = options;
     this.choices = choices;
-    this.forRows = forRows;
-    this.forDefinitions = forDefinitions;
+    this.connection = connection;
     this.progress = progress;
     this.report = report;
   }
 
   /** Runs the import, and returns the summary that precedes the report. */
   public String run() throws IOException, SQLException, ImportException {
+    // A schema that is named after the user would otherwise hide public.
+    connection.setSchema(QualifiedName.PUBLIC);
     try (largeObjects;
-        Staging staging = new Staging(forDefinitions)) {
-      forRows.setSchema(QualifiedName.PUBLIC);
+        Staging staging = new Staging(connection)) {
       // Rows may precede those that they refer to, and tables are dropped in any order.
-      Staging.switchOffForeignKeys(forDefinitions);
-      Staging.switchOffForeignKeys(forRows);
+
+      Staging.switchOffForeignKeys(connection);
       readOutline();
       ImportPlan plan = rehearse();
       if (!options.acceptDataLoss()) {
@@ -130,8 +113,8 @@ public final class PostgresImport {
     MergedPartitions.merge(outline.tables.values(), report);
     SerialKeys.restore(outline);
     outline.creationOrder = ForeignKeys.inline(outline);
-    Set<String> present = DatabaseCopy.present(forRows).keySet();
-    names = new TargetNames(outline, choices.keepsSchemas(), present, report);
+    Set<String> present = DatabaseCopy.present(connection).keySet();
+    names = new TargetNames(outline, present, report);
   }
 
   /** Rehearses definitions and rows, again if the rows show that a column must become a TEXT. */
@@ -140,7 +123,7 @@ public final class PostgresImport {
     while (true) {
       progress.at("checking the definitions", "");
       Rehearsal rehearsal;
-      try (Trial trial = new Trial(forDefinitions)) {
+      try (Trial trial = new Trial(connection)) {
         rehearsal =
             new Rehearsal(
                 trial, outline, names, largeObjectColumns(), textColumns, choices.fromLine());
@@ -150,7 +133,7 @@ public final class PostgresImport {
       DumpRows rows =
           new DumpRows(outline, names, rehearsal.plan, UnaryOperator.identity(), rehearsal.report);
       try (DumpSplitter in = open()) {
-        rows.read(in, TargetSettings.of(forRows), largeObjects, DRY_RUN);
+        rows.read(in, TargetSettings.of(connection), largeObjects, DRY_RUN);
       }
       if (!textColumns.addAll(rows.needText)) {
         report.addAll(rehearsal.report);
@@ -206,12 +189,12 @@ public final class PostgresImport {
 
   /** Imports a dump that uses or replaces what the database has, or that reads its own rows. */
   private String importInPlace(ImportPlan plan) throws IOException, SQLException, ImportException {
-    Staging.commit(forDefinitions, plan.beforeRows);
+    Staging.commit(connection, plan.beforeRows);
     ImportBatch.After after =
         plan.beforeRows.isEmpty() ? ImportBatch.After.GOES_ON : ImportBatch.After.TABLES_STAY;
     long rows = sendRows(plan, UnaryOperator.identity(), after);
     try {
-      Staging.commit(forDefinitions, plan.afterRows);
+      Staging.commit(connection, plan.afterRows);
     } catch (SQLException e) {
       throw new ImportException(
           "all rows were imported, but no routine, view or trigger: " + e.getMessage(), e);
@@ -227,12 +210,12 @@ public final class PostgresImport {
     try (DumpSplitter in = open();
         RowSender sender =
             new RowSender(
-                forRows,
+                connection,
                 after,
                 choices.fromLine(),
                 () -> progress.at(file.getFileName().toString(), in.chars(), size))) {
       new DumpRows(outline, names, plan, staged, new ImportReport())
-          .read(in, TargetSettings.of(forRows), largeObjects, sender);
+          .read(in, TargetSettings.of(connection), largeObjects, sender);
       return sender.finish();
     }
   }
@@ -242,7 +225,7 @@ public final class PostgresImport {
       throws SQLException {
     Set<String> tables = new LinkedHashSet<>();
     tablesOf(plan).forEach(table -> tables.add(SqlNames.lower(staged.apply(table).stored())));
-    return DanglingRows.around(forRows, tables);
+    return DanglingRows.around(connection, tables);
   }
 
   private Set<QualifiedName> tablesOf(ImportPlan plan) {

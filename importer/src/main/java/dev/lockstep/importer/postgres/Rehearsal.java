@@ -76,7 +76,7 @@ final class Rehearsal {
     if (fromLine <= 1) {
       dropReplaced();
     }
-    giveSecondName();
+
     for (DumpDefinition definition : outline.beforeRows) {
       if (!definition.kind().equals("table") && !needsTables(definition)) {
         createBeforeRows(definition);
@@ -127,10 +127,8 @@ final class Rehearsal {
     List<String> before = FirstColumn.of(trial.connection(), count);
     for (DumpTokens drop : drops) {
       try {
-        if (names.keepsSchemas() || !drop.peek(1).is("SCHEMA")) {
-          trial.run(List.of(names.sql(drop)), false);
-          plan.add(List.of(names.sql(drop)));
-        }
+        trial.run(List.of(names.sql(drop)), false);
+        plan.add(List.of(names.sql(drop)));
       } catch (NotImportable e) {
         // If the object is in the way, its CREATE says so.
       }
@@ -141,35 +139,11 @@ final class Rehearsal {
     }
   }
 
-  /** Lets the only schema of a dump live on as the second name of public. */
-  private void giveSecondName() throws SQLException {
-    if (names.keepsSchemas()) {
-      return;
-    }
-    String how = "the objects of these schemas are in public, without --keep-schemas";
-    if (names.schemas().size() == 1
-        && outline.tables.keySet().stream().noneMatch(DumpName::isInDefaultSchema)
-        && !outline.tables.isEmpty()) {
-      try {
-        createSchema(names.schemas().iterator().next());
-        guard.noteSecondName();
-        how = "this schema became a second name of public";
-      } catch (NotImportable e) {
-        // The database has tables, or another second name.
-      }
-    }
-    for (String schema : names.schemas()) {
-      report.changed(how, schema);
-    }
-  }
-
   private void createBeforeRows(DumpDefinition definition) throws SQLException, ImportException {
     boolean isType = definition.kind().matches("type|domain");
     if (definition.kind().equals("schema")) {
       try {
-        if (names.keepsSchemas()) {
-          createSchema(definition.name().name());
-        }
+        createSchema(definition.name().name());
       } catch (NotImportable e) {
         throw new ImportException(
             definition.description() + ": " + e.getMessage() + "; nothing was imported", e);

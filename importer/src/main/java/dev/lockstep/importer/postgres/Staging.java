@@ -148,10 +148,7 @@ final class Staging implements AutoCloseable {
         new ArrayList<>(
             FirstColumn.of(
                 connection, "SELECT statement FROM " + ImportSql.quoted(log) + " ORDER BY step"));
-    // A second name of public can only be dropped from an empty database.
-    drops.add(
-        (int) drops.stream().takeWhile(drop -> !drop.startsWith("DROP SCHEMA")).count(),
-        "DROP TABLE " + ImportSql.quoted(log));
+    drops.add("DROP TABLE " + ImportSql.quoted(log));
     for (String drop : drops) {
       try {
         Trial.execute(connection, drop);

@@ -15,17 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Decides what the objects of a dump are called in the target, and writes statements with these
- * names. Unless schemas are kept, an object loses its schema, and gets it as a prefix where two
- * names would be the same.
+ * names. Two names that differ only in case cannot both stay, so one gets a number.
  */
 final class TargetNames {
-  private static final String RENAMED = "renamed, because names have no schema and ignore case";
+  private static final String RENAMED = "renamed, because names ignore case";
 
   /** What may follow a table in a query and is no alias. */
   private static final String[] NO_ALIAS =
@@ -36,9 +34,6 @@ final class TargetNames {
   private static final List<String> BEFORE_TABLE =
       List.of("TABLE", "ONLY", "ON", "REFERENCES", "INTO", "VIEW");
 
-  private final boolean keepsSchemas;
-  private final Set<String> schemas = new TreeSet<>();
-
   /** The names of tables, sequences, views, indexes and types. */
   private final Map<DumpName, QualifiedName> objects = new HashMap<>();
 
@@ -47,9 +42,9 @@ final class TargetNames {
   /** The stored names of what the target has, in lower case. */
   private final Set<String> present;
 
-  TargetNames(DumpOutline outline, boolean keepsSchemas, Set<String> present, ImportReport report)
+  TargetNames(DumpOutline outline, Set<String> present, ImportReport report)
       throws ImportException {
-    this.keepsSchemas = keepsSchemas;
+
     this.present = present;
     Set<String> taken = new HashSet<>();
     List<DumpName> relations = namesOf(outline.definitions(), "table|sequence");
@@ -57,26 +52,16 @@ final class TargetNames {
         .map(table -> table.serialSequence)
         .filter(Objects::nonNull)
         .forEach(relations::add);
-    assignByUse(relations, objects, taken, report);
-    assignByUse(namesOf(outline.afterRows, ".*view"), objects, taken, report);
+    assign(relations, objects, taken, report);
+    assign(namesOf(outline.afterRows, ".*view"), objects, taken, report);
     List<DumpDefinition> indexes = new ArrayList<>(outline.afterRows);
     outline.tables.values().forEach(table -> indexes.addAll(table.indexes));
-    for (DumpName index : namesOf(indexes, "index")) {
-      assign(index, index.name(), objects, taken, report);
-    }
-    Set<String> types = new HashSet<>();
-    for (DumpName type : namesOf(outline.beforeRows, "type|domain|collation")) {
-      boolean isTaken = types.contains(key(type, type.name()));
-      assign(type, (isTaken ? type.schema() + "_" : "") + type.name(), objects, types, report);
-    }
-    assignByUse(List.copyOf(outline.routines.keySet()), routines, new HashSet<>(), report);
+    assign(namesOf(indexes, "index"), objects, taken, report);
+    assign(namesOf(outline.beforeRows, "type|domain|collation"), objects, new HashSet<>(), report);
+    assign(List.copyOf(outline.routines.keySet()), routines, new HashSet<>(), report);
     for (DumpName table : outline.otherTables) {
       addExisting(table);
     }
-    namesOf(outline.beforeRows, "schema").forEach(schema -> schemas.add(schema.name()));
-    Stream.concat(objects.keySet().stream(), routines.keySet().stream())
-        .forEach(name -> schemas.add(name.schema()));
-    schemas.remove("public");
   }
 
   private static List<DumpName> namesOf(List<DumpDefinition> definitions, String kinds) {
@@ -87,77 +72,37 @@ final class TargetNames {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  /** Lets an object keep its name if no other has it, or if it is in the default schema. */
-  private void assignByUse(
+  private static void assign(
       List<DumpName> names,
       Map<DumpName, QualifiedName> into,
       Set<String> taken,
       ImportReport report) {
-    Map<String, Long> uses =
-        names.stream()
-            .collect(Collectors.groupingBy(name -> key(name, name.name()), Collectors.counting()));
-    List<DumpName> colliding = new ArrayList<>();
     for (DumpName name : names) {
-      String key = key(name, name.name());
-      if ((uses.get(key) == 1 || name.isInDefaultSchema()) && !taken.contains(key)) {
-        assign(name, name.name(), into, taken, report);
-      } else {
-        colliding.add(name);
+      QualifiedName free = unchanged(name);
+      for (int number = 2; !taken.add(SqlNames.lower(free.stored())); number++) {
+        free = free.sibling(name.name() + "_" + number);
       }
-    }
-    for (DumpName name : colliding) {
-      String wanted = keepsSchemas ? name.name() : name.toString().replace('.', '_');
-      assign(name, wanted, into, taken, report);
-    }
-  }
-
-  private void assign(
-      DumpName name,
-      String wanted,
-      Map<DumpName, QualifiedName> into,
-      Set<String> taken,
-      ImportReport report) {
-    String free = wanted;
-    for (int number = 2; !taken.add(key(name, free)); number++) {
-      free = wanted + "_" + number;
-    }
-    into.put(name, beside(name, free));
-    if (!free.equals(name.name())) {
-      report.changed(RENAMED, name + " to " + into.get(name));
+      into.put(name, free);
+      if (!free.name().equals(name.name())) {
+        report.changed(RENAMED, name + " to " + free);
+      }
     }
   }
 
   private void addExisting(DumpName table) throws ImportException {
     QualifiedName name = of(table);
-    boolean isUsed = !objects.containsKey(table) && objects.containsValue(name);
-    if (!objects.containsKey(table) && (isUsed || !isPresent(name))) {
+    if (!objects.containsKey(table) && !isPresent(name)) {
       throw new ImportException(
-          "no such table: %s (%s); nothing was imported"
-              .formatted(
-                  table,
-                  isUsed
-                      ? "two schemas have such a table; create one of them as SCHEMA_"
-                          + table.name()
-                      : "if it is a partition, use 'pg_dump --load-via-partition-root'"));
+          "no such table: "
+              + table
+              + " (if it is a partition, use 'pg_dump --load-via-partition-root'); nothing was"
+              + " imported");
     }
     objects.put(table, name);
   }
 
-  private QualifiedName beside(DumpName name, String localName) {
-    return new QualifiedName(keepsSchemas ? name.schema() : QualifiedName.PUBLIC, localName);
-  }
-
-  private String key(DumpName name, String localName) {
-    return SqlNames.lower(beside(name, localName).stored());
-  }
-
-  boolean keepsSchemas() {
-    return keepsSchemas;
-  }
-
-  /** Returns the dump's schemas other than public. */
-  Set<String> schemas() {
-    return schemas;
+  private static QualifiedName unchanged(DumpName name) {
+    return new QualifiedName(name.schema(), name.name());
   }
 
   boolean isPresent(QualifiedName name) {
@@ -166,16 +111,14 @@ final class TargetNames {
 
   /** Returns the name of an object. One that the dump lacks may come from an earlier import. */
   QualifiedName of(DumpName name) {
-    QualifiedName prefixed = beside(name, name.schema() + "_" + name.name());
-    return objects.getOrDefault(
-        name, !keepsSchemas && isPresent(prefixed) ? prefixed : beside(name, name.name()));
+    return objects.getOrDefault(name, unchanged(name));
   }
 
   QualifiedName ofRoutine(DumpName name) {
-    return routines.getOrDefault(name, beside(name, name.name()));
+    return routines.getOrDefault(name, unchanged(name));
   }
 
-  /** Returns the objects whose names change by more than their schemas. */
+  /** Returns the objects whose names change. */
   List<DumpName> renamed() {
     return Stream.concat(objects.entrySet().stream(), routines.entrySet().stream())
         .filter(each -> !each.getKey().name().equals(each.getValue().name()))
@@ -218,22 +161,10 @@ final class TargetNames {
     DumpToken local = in.take();
     DumpName name = new DumpName(schema.folded(), local.folded());
     boolean isCall = in.isAt("(") && BEFORE_TABLE.stream().noneMatch(previous::is);
-    // In a query, the qualifier may also be a table that has the name of a schema.
-    boolean isObject =
-        objects.containsKey(name)
-            || (isCall || previous.is("::") || !isView) && schemas.contains(name.schema())
-            || name.isInDefaultSchema();
     QualifiedName target = isCall && routines.containsKey(name) ? ofRoutine(name) : of(name);
-    if (!isObject) {
-      out.addAll(List.of(schema, DumpToken.DOT, local));
-    } else if (keepsSchemas) {
-      out.addAll(List.of(schema, DumpToken.DOT, renamed(local, target)));
-    } else {
-      out.add(renamed(local, target).withSpace(schema.followsSpace()));
-    }
+    out.addAll(List.of(schema, DumpToken.DOT, renamed(local, target)));
     boolean isSource = Stream.of("FROM", "JOIN", "ONLY", ",", "(").anyMatch(previous::is);
     if (isView
-        && isObject
         && isSource
         && !target.name().equals(name.name())
         && (in.isEnd() || in.isAt(NO_ALIAS))) {

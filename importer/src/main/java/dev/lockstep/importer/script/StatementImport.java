@@ -6,7 +6,6 @@ import dev.lockstep.importer.api.ImportOptions;
 import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.api.ScriptOptions;
 import dev.lockstep.importer.api.SourcePosition;
-import dev.lockstep.importer.core.DialectConnection;
 import dev.lockstep.importer.core.FirstColumn;
 import dev.lockstep.importer.core.Import;
 import dev.lockstep.importer.core.ImportBatch;
@@ -14,8 +13,11 @@ import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.core.StatementSource;
 import dev.lockstep.importer.dialect.DialectDetector;
 import dev.lockstep.importer.foreign.ForeignDump;
+import dev.lockstep.importer.meaning.SqliteMeaning;
+import dev.lockstep.importer.meaning.UtcKeys;
 import dev.lockstep.importer.postgres.PostgresImport;
 import dev.lockstep.importer.shared.Counter;
+import dev.lockstep.importer.shared.GuardSettings;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.importer.sqlite.DanglingRows;
 import dev.lockstep.importer.sqlite.DatabaseCopy;
@@ -71,25 +73,22 @@ public final class StatementImport implements Import {
 
   private static final String STANDARD_MODE_ADVICE =
       "\n"
-          + "The database is in SQLite's mode. For decimals, dates and types as in PostgreSQL,"
-          + " import into an empty database with sqlMode=standard in the URL, or run 'ALTER"
-          + " DATABASE SET sql_mode = standard'.";
+          + "The database is of SQLite's kind. For decimals, dates and types as in PostgreSQL,"
+          + " import into a database of PostgreSQL's kind, which new ones are by default.";
 
   private final Path file;
   private final ImportOptions options;
   private final ScriptOptions script;
-  private final DialectConnection withDialect;
+
   private final ImportReport report = new ImportReport();
 
   /** Whether the file has switched foreign keys off. */
   private boolean foreignKeysAreOff;
 
-  public StatementImport(
-      Path file, ImportOptions options, ScriptOptions script, DialectConnection withDialect) {
+  public StatementImport(Path file, ImportOptions options, ScriptOptions script) {
     this.file = file;
     this.options = options;
     this.script = script;
-    this.withDialect = withDialect;
   }
 
   @Override
@@ -103,16 +102,14 @@ public final class StatementImport implements Import {
     }
     boolean isPostgres = dialect == DumpDialect.postgresql;
     if (isPostgres && TargetSettings.of(connection).isStandardMode()) {
-      return importPostgres(connection, progress) + report.text() + report.verdict();
-    } else if (script.keepsSchemas()) {
-      throw new ImportException(
-          "--keep-schemas needs a dump of PostgreSQL, and a database in the standard mode");
+      return new PostgresImport(file, options, script, connection, progress, report).run()
+          + report.text()
+          + report.verdict();
     }
     try (ForeignDump foreign = new ForeignDump(file, charset, dialect, connection, report)) {
       foreign.readSchema(script.largeObjectColumns(), progress);
       if (script.isStrict() && foreign.hasViews()) {
-        throw new ImportException(
-            "--strict cannot try views in SQLite's mode; add sqlMode=standard to the URL");
+        throw new ImportException("--strict cannot try views in a database of SQLite's kind");
       }
       return run(new DumpFile(file, charset, foreign), connection, progress)
           + foreign.finish()
@@ -127,26 +124,6 @@ public final class StatementImport implements Import {
               e.getMessage() + ". If these are blobs, dump them with 'mysqldump --hex-blob'", e)
           : e;
     }
-  }
-
-  private String importPostgres(Connection connection, Progress progress)
-      throws IOException, SQLException, ImportException {
-    boolean keepsSchemas = script.keepsSchemas() || script.hasSchemasInUrl();
-    if (keepsSchemas) {
-      withDialect.keepSchemas();
-    }
-    Connection forDefinitions = connection;
-    try {
-      forDefinitions = withDialect.get();
-    } catch (SQLException e) {
-      // The nodes are too old for the dialect.
-      report.changed("views and defaults compute in UTC", e.getMessage());
-    }
-    PostgresImport.Choices choices =
-        new PostgresImport.Choices(
-            script.largeObjectColumns(), keepsSchemas, script.isStrict(), script.fromLine());
-    return new PostgresImport(file, options, choices, connection, forDefinitions, progress, report)
-        .run();
   }
 
   private String run(DumpFile dump, Connection connection, Progress progress)
@@ -167,7 +144,7 @@ public final class StatementImport implements Import {
         scratch.setPragma("ignore_check_constraints = " + isStandardMode);
         if (isRead(scratch, dump, plan, progress)) {
           return new DatabaseCopy(scratch.connection(), file.toString(), options, report)
-              .into(connection, progress);
+              .into(connection, GuardSettings.UPGRADED, progress);
         }
       }
     }
@@ -202,6 +179,7 @@ public final class StatementImport implements Import {
       throws IOException, SQLException, ImportException {
     ImportBatch batch = new ImportBatch("statements", ImportBatch.After.GOES_ON);
     long size = Files.size(file);
+    boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
     try (StatementSource dump = source.open();
         Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
@@ -212,7 +190,7 @@ public final class StatementImport implements Import {
           foreignKeysAreOff |= isOff(connection);
         } else if (dump.place().line() >= script.fromLine()) {
           for (String one : translated(sql)) {
-            execute(one, dump.place(), statement, batch);
+            execute(one, dump.place(), statement, batch, isStandardMode);
           }
         }
         if (batch.isSent()) {
@@ -242,17 +220,29 @@ public final class StatementImport implements Import {
   }
 
   private static void execute(
-      String sql, SourcePosition place, Statement statement, ImportBatch batch)
+      String sql,
+      SourcePosition place,
+      Statement statement,
+      ImportBatch batch,
+      boolean isStandardMode)
       throws SQLException, ImportException {
     String head = sql.substring(0, Math.min(HEAD_CHARS, sql.length())).toUpperCase(Locale.ROOT);
-    if (TOGETHER.contains(head.split("\\s", 2)[0])) {
-      statement.addBatch(sql);
-      batch.added(statement, place, sql.length());
+    boolean isBatched = TOGETHER.contains(head.split("\\s", 2)[0]);
+    String meant;
+    try {
+      meant = isStandardMode ? SqliteMeaning.of(sql, statement.getConnection()) : sql;
+    } catch (SQLException e) {
+      batch.send();
+      throw batch.failed(place, e);
+    }
+    if (isBatched) {
+      statement.addBatch(meant);
+      batch.added(statement, place, meant.length());
       return;
     }
     batch.send();
     try {
-      statement.execute(sql);
+      UtcKeys.execute(statement, meant);
     } catch (SQLException e) {
       throw batch.failed(place, e);
     }

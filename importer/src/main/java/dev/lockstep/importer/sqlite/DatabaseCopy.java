@@ -9,8 +9,11 @@ import dev.lockstep.importer.core.ImportBatch;
 import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.core.ImportSql;
 import dev.lockstep.importer.core.StandardValues;
+import dev.lockstep.importer.meaning.SqliteMeaning;
+import dev.lockstep.importer.meaning.UtcKeys;
 import dev.lockstep.importer.shared.Counter;
 import dev.lockstep.importer.shared.Counts;
+import dev.lockstep.importer.shared.GuardSettings;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.source.ExportedTexts;
@@ -18,6 +21,7 @@ import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.runtime.feed.ExportedFeeds;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.syntax.SqliteGrouping;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.QualifiedText;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
@@ -55,6 +59,11 @@ public final class DatabaseCopy {
   /** Whether a table or index calls a routine, so that the routines must come before the tables. */
   private boolean hasEarlyRoutines;
 
+  private boolean isStandardTarget;
+
+  /** Whether the source is a backup of a database of PostgreSQL's kind. */
+  private boolean isStandardSource;
+
   /**
    * Reads the source database's schema.
    *
@@ -85,13 +94,21 @@ public final class DatabaseCopy {
     SchemaObject.sortForCreation(definitions, materialized);
   }
 
-  /** Copies everything, and returns a summary for the user. */
-  public String into(Connection target, Progress progress) throws SQLException, ImportException {
-    checkMode(target);
+  /**
+   * Copies everything, and returns a summary for the user.
+   *
+   * @param settings those of the source, if it is of PostgreSQL's kind
+   */
+  public String into(Connection target, GuardSettings settings, Progress progress)
+      throws SQLException, ImportException {
+    isStandardTarget = TargetSettings.of(target).isStandardMode();
+    checkMode();
     checkSource();
     checkValues(target);
-    if (TargetSettings.of(target).isStandardMode()) {
-      adaptToStandardMode();
+    if (isStandardTarget) {
+      // A schema that is named after the user would otherwise hide public.
+      target.setSchema(QualifiedName.PUBLIC);
+      adaptToStandardMode(target);
       skipKnownTypes(target);
       definitions.sort(Comparator.comparing(each -> !isEarly(each)));
     }
@@ -105,11 +122,21 @@ public final class DatabaseCopy {
         definitions.stream().filter(SchemaObject::hasRows).map(SchemaObject::name).toList();
     try (StagedTables staged = new StagedTables(target, names)) {
       checkTarget(target);
+      boolean wasEmpty = GuardSettings.isEmpty(target);
       if (hasForeignKeys) {
         switchForeignKeys(target, "OFF");
       }
       try {
-        return copy(target, staged, progress);
+        long rows = copy(target, staged, progress);
+        staged.finish(statement -> {
+          finish(statement);
+          if (isStandardSource) {
+            settings.giveTo(target, wasEmpty, report);
+          }
+        });
+        return Counts.imported(
+            definitions.stream().filter(each -> each.isTable() && !each.isSequence()).count(),
+            rows);
       } catch (SQLException | ImportException e) {
         throw staged.takenBack(e);
       } finally {
@@ -132,13 +159,11 @@ public final class DatabaseCopy {
    * <p>Also excludes from the copy the view whose presence marks a database as being in that mode.
    * Copying it would switch the target's mode permanently, which only the user may decide.
    */
-  private void checkMode(Connection target) throws SQLException, ImportException {
-    if (definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW))
-        && !TargetSettings.of(target).isStandardMode()) {
-      throw new ImportException(
-          sourceName
-              + " is in the standard mode, and the database is not; add sqlMode=standard to the"
-              + " URL. Nothing was imported");
+  private void checkMode() throws ImportException {
+    isStandardSource =
+        definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW));
+    if (isStandardSource && !isStandardTarget) {
+      throw ImportException.needsPostgresKind(sourceName);
     }
   }
 
@@ -153,17 +178,23 @@ public final class DatabaseCopy {
     definitions.removeIf(each -> isEarly(each) && views.contains(each.sql()));
   }
 
-  private void adaptToStandardMode() throws SQLException {
+  private void adaptToStandardMode(Connection target) throws SQLException {
     Map<String, String> callers = ExportedTexts.ofCallers(source);
     for (int i = 0; i < definitions.size(); i++) {
       SchemaObject each = definitions.get(i);
       String sql = QualifiedText.unambiguous(SqliteGrouping.explicit(each.sql()));
       String text = callers.get(each.sql());
       hasEarlyRoutines |= text != null && (each.isTable() || each.isIndex());
+      if (text != null) {
+        sql = QualifiedText.unambiguous(text);
+      } else if (each.isTable() || each.isIndex()) {
+        // The others read tables, and so must wait until the target has those.
+        sql = SqliteMeaning.of(sql, target);
+      }
       definitions.set(
           i,
-          text != null
-              ? each.translated(QualifiedText.unambiguous(text))
+          text != null || each.isTable() || each.isIndex()
+              ? each.translated(sql)
               : SchemaObject.of(each.type(), each.name(), each.table(), sql));
     }
   }
@@ -201,7 +232,7 @@ public final class DatabaseCopy {
 
   /** Reads all rows once, to find values that the standard mode would round or refuse. */
   private void checkValues(Connection target) throws SQLException, ImportException {
-    if (options.acceptDataLoss() || !TargetSettings.of(target).isStandardMode()) {
+    if (options.acceptDataLoss() || !isStandardTarget) {
       return;
     }
     for (SchemaObject table : definitions.stream().filter(SchemaObject::hasRows).toList()) {
@@ -280,14 +311,19 @@ public final class DatabaseCopy {
 
   private void create(Statement statement, SchemaObject definition) throws SQLException {
     List<String> parts = materialized.creation(definition);
-    for (String part : parts) {
-      statement.execute(part);
-    }
     if (parts.isEmpty()) {
-      statement.execute(
-          definition.isType()
-              ? definition.typeDefinition()
-              : ExportedFeeds.creation(source, definition.sql()));
+      parts =
+          List.of(
+              definition.isType()
+                  ? definition.typeDefinition()
+                  : ExportedFeeds.creation(source, definition.sql()));
+    }
+    for (String part : parts) {
+      UtcKeys.execute(
+          statement,
+          isStandardTarget && definition.hasQuery()
+              ? SqliteMeaning.of(part, statement.getConnection())
+              : part);
     }
   }
 
@@ -295,7 +331,8 @@ public final class DatabaseCopy {
     return definition.isIndex() && !materialized.isPart(definition);
   }
 
-  private String copy(Connection target, StagedTables staged, Progress progress)
+  /** Creates and fills the tables under their temporary names, and returns the number of rows. */
+  private long copy(Connection target, StagedTables staged, Progress progress)
       throws SQLException, ImportException {
     for (SchemaObject definition : definitions) {
       if (definition.isType()) {
@@ -326,9 +363,7 @@ public final class DatabaseCopy {
         staged.create(index);
       }
     }
-    staged.finish(this::finish);
-    return Counts.imported(
-        definitions.stream().filter(each -> each.isTable() && !each.isSequence()).count(), rows);
+    return rows;
   }
 
   /**

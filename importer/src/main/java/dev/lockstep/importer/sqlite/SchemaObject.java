@@ -124,6 +124,11 @@ record SchemaObject(String type, String name, String table, String sql, Statemen
         isType() ? "type " + name.substring(TypeView.PREFIX.length()) : type + " " + name);
   }
 
+  /** Whether this is a view or trigger of a user. Lockstep keeps its own objects in views too. */
+  boolean hasQuery() {
+    return !isTable() && !isIndex() && !isType() && RoutineView.parse(sql) == null;
+  }
+
   private boolean isTrigger() {
     return type.equals("trigger")
         || (name.startsWith(RoutineView.TRIGGER_PREFIX) && RoutineView.parse(sql) != null);

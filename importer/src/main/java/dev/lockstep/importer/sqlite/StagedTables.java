@@ -3,6 +3,7 @@ package dev.lockstep.importer.sqlite;
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.core.FirstColumn;
 import dev.lockstep.importer.core.ImportSql;
+import dev.lockstep.importer.meaning.UtcKeys;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.legacy.schema.TypeView;
@@ -152,7 +153,7 @@ public final class StagedTables implements AutoCloseable {
   private void execute(String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      statement.execute(sql);
+      UtcKeys.execute(statement, sql);
     }
   }
 
