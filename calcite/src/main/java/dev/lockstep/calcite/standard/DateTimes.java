@@ -252,6 +252,8 @@ final class DateTimes {
   static SqlNode extract(String field, SqlNode from) throws UntranslatableException {
     if (from.getKind() == SqlKind.INTERVAL || Intervals.in(from) != null) {
       throw new UntranslatableException("EXTRACT from an interval");
+    } else if (field.equals("EPOCH")) {
+      return epoch(inUtc(moment(from)));
     }
     String expression =
         switch (field) {
@@ -263,7 +265,7 @@ final class DateTimes {
           case "SECOND" -> "CAST(strftime('%f', ?1) AS REAL)";
           case "MILLISECOND" -> "CAST(round(strftime('%f', ?1) * 1000) AS INTEGER)";
           case "MICROSECOND" -> "CAST(round(strftime('%f', ?1) * 1000) AS INTEGER) * 1000";
-          case "EPOCH" -> "unixepoch(?1)";
+
           case "DOW" -> integer("%w");
           case "ISODOW" -> integer("%u");
           case "DOY" -> integer("%j");
@@ -275,7 +277,14 @@ final class DateTimes {
           case "MILLENNIUM" -> "(strftime('%Y', ?1) + 999) / 1000";
           default -> throw new UntranslatableException("EXTRACT of " + field);
         };
-    return Template.fill(expression, field.equals("EPOCH") ? inUtc(moment(from)) : moment(from));
+    return Template.fill(expression, moment(from));
+  }
+
+  /** SQLite puts a time of day on 1 January 2000, but its epoch counts from midnight. */
+  private static SqlNode epoch(SqlNode moment) {
+    return Template.fill(
+        "unixepoch(?1) - iif(?2 LIKE '__:__%', unixepoch('00:00'), 0)",
+        moment, Volatility.repeatable(moment));
   }
 
   private static String integer(String format) {

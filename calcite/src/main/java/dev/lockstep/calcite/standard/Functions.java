@@ -175,7 +175,11 @@ final class Functions {
         return SqlStdOperatorTable.WITHIN_GROUP.createCall(
             Nodes.POS, groupConcat(aggregate), order);
       }
-      case "percentile_cont", "percentile_disc" -> {
+      // SQLite's function of this name rounds its position down, and the standard's up.
+      case "percentile_disc" ->
+          throw new UntranslatableException(
+              name + " WITHIN GROUP; use ORDER BY with LIMIT and OFFSET");
+      case "percentile_cont" -> {
         SqlNode item = order.get(0);
         if (order.size() != 1 || OrderItem.isDescending(item)) {
           throw new UntranslatableException(name + " in descending order");

@@ -23,6 +23,7 @@ import org.apache.calcite.sql.SqlNumericLiteral;
  * @param amounts the components of the interval, such as 2 days and 3 hours
  */
 record Intervals(List<Amount> amounts) {
+  private static final String REMEDY = "write datetime(x, n || ' days')";
   private static final int YEAR = 1;
   private static final int MONTH = 2;
   private static final int MILLISECOND = 5;
@@ -48,7 +49,7 @@ record Intervals(List<Amount> amounts) {
     if ("INTERVAL".equals(Casts.typeOf(node))) {
       String text = Casts.textOf(((SqlCall) node).operand(0));
       if (text == null) {
-        throw new UntranslatableException("a computed interval; write n * INTERVAL '1 day'");
+        throw new UntranslatableException("a computed interval; " + REMEDY);
       }
       return IntervalText.parse(text);
     }
@@ -184,7 +185,12 @@ record Intervals(List<Amount> amounts) {
         : Template.fill("(?1) * ?2", count, Nodes.number(factor));
   }
 
-  private Intervals times(SqlNode factor) {
+  /** SQLite's modifiers would drop the fraction of a month, a day or a second. */
+  private Intervals times(SqlNode factor) throws UntranslatableException {
+    if (number(factor) == null) {
+      throw new UntranslatableException(
+          "an interval times a computed or fractional number; " + REMEDY);
+    }
     return new Intervals(
         amounts.stream()
             .map(amount ->

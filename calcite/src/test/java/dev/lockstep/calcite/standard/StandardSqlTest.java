@@ -187,7 +187,10 @@ final class StandardSqlTest {
         "SELECT a, rank() OVER (ORDER BY a) FROM t GROUP BY ROLLUP(a) | 42 | not supported",
         "SELECT listagg(DISTINCT a) FROM t | 42 | with DISTINCT",
         "SELECT listagg(DISTINCT a, ';') WITHIN GROUP (ORDER BY a) FROM t | 42 | with DISTINCT",
-        "SELECT percentile_disc(0.2) WITHIN GROUP (ORDER BY b DESC NULLS LAST) FROM t | 42 |"
+        "SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY b) FROM t | 42 | LIMIT and OFFSET",
+        "SELECT d + a * INTERVAL '1' MONTH FROM t | 42 | computed or fractional",
+        "SELECT d + INTERVAL '1' DAY * 1.5 FROM t | 42 | computed or fractional",
+        "SELECT percentile_cont(0.2) WITHIN GROUP (ORDER BY b DESC NULLS LAST) FROM t | 42 |"
             + " descending",
         "SELECT a, b FROM t GROUP BY ROLLUP(a) | 42 | b is not grouped by",
         "SELECT DISTINCT a FROM t ORDER BY a FETCH FIRST 1 ROW WITH TIES | 42601 | WITH TIES",

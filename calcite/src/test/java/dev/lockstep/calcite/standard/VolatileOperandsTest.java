@@ -45,8 +45,8 @@ final class VolatileOperandsTest {
           "round(cbrt(abs(#) * 8), 2)",
           "round(#::numeric / 2, 2)",
           "('[' || # || ']')::json",
-          "DATE '2024-01-31' + nullif(#, 2) * INTERVAL '1' MONTH",
-          "TIMESTAMP '2024-01-31 10:00:00' - (# - 2.5) * INTERVAL '1' HOUR",
+          "DATE '2024-01-31' + INTERVAL (nullif(#, 2)) MONTH",
+          "TIMESTAMP '2024-01-31 10:00:00' - INTERVAL ((# - 2.5)) HOUR",
           "TIMESTAMPADD(SECOND, #, TIMESTAMP '2024-01-31 10:00:00')",
           "lpad(CASE # % 3 WHEN 0 THEN 'a' WHEN 1 THEN 'b' WHEN 2 THEN 'c' END, 2)",
           "CASE left(# || 'x', 1) WHEN '2' THEN 'a' WHEN '3' THEN 'b' ELSE 'c' END",
@@ -55,7 +55,7 @@ final class VolatileOperandsTest {
           "date_trunc('hour', iif(# > 4, DATE '2024-01-01', TIMESTAMP '2024-05-05 10:30:00'))",
           "CAST(CASE # WHEN 1 THEN '2024-01-01' WHEN 2 THEN '2024-05-05 10:00:00.5' END AS"
               + " TIMESTAMP) - INTERVAL '1' DAY",
-          "iif(random() IS NULL, DATE '2024-01-01', DATE '2024-02-02') + # * INTERVAL '1' DAY",
+          "iif(random() IS NULL, DATE '2024-01-01', DATE '2024-02-02') + INTERVAL (#) DAY",
           "lpad(left(# || 'ab', -1), 4, '0')");
 
   @TempDir Path directory;
@@ -123,8 +123,8 @@ final class VolatileOperandsTest {
             "overlay(hex(randomblob(5)) PLACING '4' FROM 3)",
             "lpad(CAST(row_number() OVER (ORDER BY random()) AS text), 10, 'xy')",
             "lpad(CAST(sum(#) AS text), 10, 'xy')",
-            "date(date_trunc('month', DATE '2024-01-31' + # * INTERVAL '1' DAY))",
-            "date(DATE '2024-01-31' + # * INTERVAL '1' DAY + INTERVAL '1' MONTH)")) {
+            "date(date_trunc('month', DATE '2024-01-31' + INTERVAL (#) DAY))",
+            "date(DATE '2024-01-31' + INTERVAL (#) DAY + INTERVAL '1' MONTH)")) {
       assertThat(run("SELECT DISTINCT length(" + tenCharacters.replace("#", number) + ") FROM t"))
           .as(tenCharacters)
           .containsExactly("10");
