@@ -23,7 +23,6 @@ final class LocalPath {
    * @throws RemoteReadException if only a node knows the first schema
    */
   static ClientOptions optionsFor(Requirements session, Schema copy) throws RemoteReadException {
-
     String first = copy.schemas().size() == 1 ? Schema.PUBLIC : firstSchema(session, copy);
     if (first == null) {
       throw new RemoteReadException(RemoteReason.UNSUPPORTED);

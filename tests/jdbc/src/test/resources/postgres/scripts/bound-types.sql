@@ -135,7 +135,7 @@ WITH moved AS (UPDATE trip SET day = ? - 30 RETURNING day) SELECT day, to_jsonb(
 > day date | to_jsonb jsonb
 > 2026-01-30 | true
 
--- Without the dialect, these are refused.
+-- Without the bound types, these are refused.
 CREATE TABLE item (a DECIMAL(10,2), n NUMERIC, i INTEGER, s TEXT, f BOOLEAN)
 INSERT INTO item VALUES (0.30, NULL, 5, '1', true)
 > 1 changed

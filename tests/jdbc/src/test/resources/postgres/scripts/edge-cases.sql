@@ -189,7 +189,6 @@ unordered: SELECT CASE WHEN n = 1 THEN p / 3 ELSE 0 END * 3 - p, coalesce(p / 7,
 > -0.0000000000000001 | 1.2857144285714286
 > -0.50 | -0.07142842857142857143
 > NULL | -0.142857
-plain refused 22003: SELECT floor(x * 7) FROM (SELECT p / 7 AS x FROM e) d
 unordered: SELECT round(x * 7, 2) FROM (SELECT p / 7 AS x FROM e) d
 > round numeric
 > 0.50

@@ -2,15 +2,13 @@
 SET statement_timeout = 0
 warns: SET client_encoding = 'UTF8'
 warns: SET standard_conforming_strings = on
-warns: SELECT pg_catalog.set_config('search_path', 'public', false)
+SELECT pg_catalog.set_config('search_path', 'public', false)
 > set_config text
 > public
-warns: SET search_path TO "$user", public
+SET search_path TO "$user", public
 SET LOCAL lock_timeout TO '5s'
-plain refused 0AL01: SET TIME ZONE 'Europe/Vienna'
 SET TIME ZONE 'UTC'
 RESET lock_timeout
-refused 0AL01: SET search_path = shop
 refused 0AL01: SET standard_conforming_strings = off
 refused 0AL01: SET session_replication_role = replica
 SELECT set_config('app.tenant', '7', true)

@@ -86,30 +86,10 @@ fails 42804: UPDATE item SET i = f RETURNING i
 fails 42804: UPDATE item SET f = id RETURNING i
 
 -- Lockstep refuses what it would answer otherwise than PostgreSQL.
-plain refused 42804: UPDATE item SET s = CASE WHEN f THEN ? END RETURNING s
-? decimal 1.50
 refused 42804: UPDATE item SET s = ? RETURNING s
 ? float 0.1
-plain refused 42804: UPDATE item SET i = i * ? RETURNING i
-? double 0.5
-plain refused 42804: UPDATE item SET a = a - ? RETURNING a
-? double 0.285
 refused 22003: UPDATE item SET r = ? RETURNING r || ''
 ? double NaN
-plain refused 42804: SELECT x || '' FROM (SELECT ? AS x) AS v
-? boolean true
-plain refused 42804: SELECT floor(x * 100) FROM (SELECT ? AS x) AS v
-? double 1.15
-plain refused 42804: SELECT floor(coalesce(n, ?) * 100) FROM item
-? double 1.15
-plain refused 42804: SELECT floor(coalesce(n / 2, ?) * 100) FROM item
-? double 1.15
-plain refused 42804: SELECT round(?)
-? double 2.5
-plain refused 42804: SELECT count(*) WHERE ? = '1.5'
-? decimal 1.50
-plain refused 42804: SELECT count(*) WHERE (SELECT ?) < 1
-? decimal 0.12499999999999999999
 refused 42804: SELECT id FROM item WHERE s = ?
 ? integer 1
 refused 42804: SELECT id FROM item WHERE s = ?
@@ -117,10 +97,6 @@ refused 42804: SELECT id FROM item WHERE s = ?
 refused 42804: SELECT i + ? FROM item
 ? boolean true
 refused 42804: SELECT sum(f) FROM item
-plain refused 0AL01: UPDATE item SET t = ? RETURNING id
-? other 2026-01-31 02:00+02
-plain refused 0AL01: SELECT count(*) FROM item WHERE t = ?
-? other 2026-01-31 02:00+02
 
 -- Assignments
 UPDATE item SET s = ? RETURNING s

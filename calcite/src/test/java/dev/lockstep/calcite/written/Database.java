@@ -5,15 +5,18 @@ import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.StoredCatalog;
+import dev.lockstep.sql.ddl.source.CreateText;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
+import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.text.Words;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -57,6 +60,38 @@ final class Database implements AutoCloseable {
 
   void run(String sql, ClientOptions options) throws StatementException, SQLException {
     apply(analyzer.in(options).analyze(sql));
+  }
+
+  /**
+   * Creates an object as an earlier release has stored it.
+   *
+   * @param written null if the object has no text
+   * @param dialect null if the stored catalog does not tell it
+   */
+  void plant(String stored, String written, String dialect) throws SQLException {
+    List<String> updates = new ArrayList<>();
+    if (written != null) {
+      updates.add(WrittenTexts.store(stored, written));
+    }
+    CreateText object = CreateText.of(stored, Dialect.SQLITE);
+    boolean isTrigger = object.kind().equals("TRIGGER");
+    if (dialect != null) {
+      updates.add(ObjectTable.add(object.name(), isTrigger));
+      updates.add(
+          ObjectTable.change(object.name(), isTrigger, "dialect = " + Words.string(dialect)));
+    }
+    apply(
+        new Analysis(
+            List.of(AnalyzedStatement.ofDefinition(stored)),
+            Analysis.NO_VERSION,
+            0,
+            0,
+            Map.of(),
+            Map.of(0, updates)));
+  }
+
+  List<String> migrations() throws StatementException, SQLException {
+    return analyzer.migrations();
   }
 
   /** Runs a text as a cluster of log format 3 does. */

@@ -395,7 +395,6 @@ final class ChangeBinder {
         !joined.isEmpty()
             && (change instanceof StatementTree.Delete
                 || (obstacle == null && joined.stream().allMatch(each -> each.alias() != null)));
-
     ReturningBinder binder =
         new ReturningBinder(
             queries, target, columns, outer, joined, scope.slots(null), starHasJoined);

@@ -66,7 +66,6 @@ final class ImpliedNames extends TreeWalker<RuntimeException> {
         names.put(output.span(), of(output));
       }
     }
-
     return names;
   }
 

@@ -35,7 +35,6 @@ public final class Namespace {
         .map(schema::schemaNamed)
         .filter(Objects::nonNull)
         .forEach(existing::add);
-
     this.path = List.copyOf(existing);
   }
 

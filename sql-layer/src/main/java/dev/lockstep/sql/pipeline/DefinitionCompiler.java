@@ -90,7 +90,6 @@ final class DefinitionCompiler {
     }
     List<String> warnings = new ArrayList<>(IgnoredClauses.warnings(definition.tree()));
     warnings.addAll(ParentKeys.warnings(definition.tree(), compiler.mode().catalog()));
-
     warnings.addAll(DefinitionDifferences.warnings(definition.tree(), compiler.mode().catalog()));
     if (!warnings.isEmpty()) {
       analyzed.set(

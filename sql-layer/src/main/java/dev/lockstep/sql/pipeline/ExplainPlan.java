@@ -29,7 +29,6 @@ record ExplainPlan(StatementCompiler compiler) {
       }
       PlanRequest request =
           new PlanRequest(clause.analyze(), clause.verbose(), clause.format(), tables(explaining));
-
       return explaining.map(each -> each.withPlanRequest(request));
     } catch (StatementException e) {
       throw e.tracedBack(sql, shape.sql());

@@ -82,7 +82,6 @@ public final class PlanReport implements AutoCloseable {
   private PlanReport(
       Connection connection, String sql, Object[] parameters, AnalyzedStatement explaining) {
     this.explaining = explaining;
-
     this.connection = connection;
     this.sql = sql;
     this.parameters = parameters;

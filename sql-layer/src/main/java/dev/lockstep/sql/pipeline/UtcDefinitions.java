@@ -72,11 +72,6 @@ public final class UtcDefinitions {
         throw Refusal.of(SqlState.NOT_IN_PREREQUISITE_STATE, warning);
       }
     }
-    return withoutWarnings(statement);
-  }
-
-  /** Removes these warnings. */
-  public static AnalyzedStatement withoutWarnings(AnalyzedStatement statement) {
     ModeEffects mode = statement.mode();
     return mode.warnings().isEmpty()
         ? statement

@@ -212,7 +212,6 @@ final class StatementNames {
       return stored;
     }
     // The parser folds no name in quotes.
-
     return SqlNames.quoted(parts.sibling(SqlNames.lower(parts.name())).stored());
   }
 

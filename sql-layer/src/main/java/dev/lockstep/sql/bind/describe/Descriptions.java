@@ -33,7 +33,6 @@ public final class Descriptions {
   public static StatementTypes of(BoundStatement statement, List<ParameterCoercion> coercions)
       throws SQLException {
     DescribedTypes types = new DescribedTypes();
-
     PostgresTypes exact = new PostgresTypes(statement.site().catalog(), statement.source(), types);
     List<String> labels = labelsOf(statement);
     Nulls nulls = new Nulls();

@@ -148,7 +148,6 @@ final class CatalogViews {
   static View<?> named(String owner, String name, DescribedSchema schema)
       throws StatementException, SQLException {
     View<?> view = sourceOf(owner, name).of(schema);
-
     return switch (name) {
       case "tables" -> view.followedBy(ownTables());
       case "columns" -> view.followedBy(ownColumns(schema));
@@ -179,7 +178,7 @@ final class CatalogViews {
     for (Name name : all().stream().filter(each -> schema.wants(each.view())).toList()) {
       int position = 0;
       for (Map.Entry<String, String> column :
-          sourceOf(name.schema(), name.view()).of(empty).types(schema).entrySet()) {
+          sourceOf(name.schema(), name.view()).of(empty).types().entrySet()) {
         columns.add(
             new OwnColumn(name, column.getKey(), ++position, DescribedType.of(column.getValue())));
       }

@@ -165,7 +165,7 @@ final class View<T> {
   }
 
   /** Returns the types of the columns by their names, in their order. */
-  Map<String, String> types(DescribedSchema schema) {
+  Map<String, String> types() {
     Map<String, String> types = new LinkedHashMap<>();
     columns.forEach(column -> types.put(column.name(), column.storedType()));
     return types;

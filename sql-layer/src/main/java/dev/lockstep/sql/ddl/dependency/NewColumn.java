@@ -40,7 +40,6 @@ public final class NewColumn {
       if (text == null || SqlTexts.hasGeneratedCode(text)) {
         continue;
       }
-
       // The text may be invalid in the middle of a migration.
       String stored = Retranslation.of(object, text, workspace);
       if (stored != null && !SqlTexts.areAlike(stored, object.sql())) {

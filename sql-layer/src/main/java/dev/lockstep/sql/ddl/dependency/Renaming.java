@@ -96,7 +96,6 @@ final class Renaming {
   private void translateRowUsers(Schema renamed) throws SQLException {
     Overwrite overwrite = new Overwrite();
     for (Map.Entry<SchemaObject, String> written : writtenTexts.entrySet()) {
-
       String text = written.getValue();
       if (rowUsers.contains(written.getKey()) && text != null) {
         StoredDefinition object = renamed.object(written.getKey().id()).stored();

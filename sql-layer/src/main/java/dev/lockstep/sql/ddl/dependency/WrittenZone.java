@@ -58,7 +58,6 @@ final class WrittenZone {
 
   static ZoneId ofIndex(StoredDefinition index, String text, Workspace workspace)
       throws StatementException, SQLException {
-
     return find(
         index.label(),
         index.sql(),
@@ -82,7 +81,6 @@ final class WrittenZone {
 
   private TableText tableIn(ZoneId zone) throws SQLException {
     if (!translations.containsKey(zone)) {
-
       try {
         String stored =
             workspace.inZone(zone, () -> workspace.compileAnew(definition.name(), source));

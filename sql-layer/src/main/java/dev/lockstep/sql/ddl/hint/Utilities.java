@@ -44,7 +44,6 @@ record Utilities(String sql, Catalog catalog) {
       return Hints.skip(warning(plain));
     } else if (utility instanceof Utility.CreateExtension create) {
       return createExtension(create.name());
-
     } else if (utility instanceof Utility.CreateCollation create) {
       return new CollationChanges(catalog).create(create);
     } else if (utility instanceof Utility.DropCollation drop) {

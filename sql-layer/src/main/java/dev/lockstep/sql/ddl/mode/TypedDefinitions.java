@@ -104,7 +104,6 @@ public final class TypedDefinitions implements ColumnTyping {
     for (int i = 0; i < labels.size(); i++) {
       ColumnType type = isTyped ? types.get(i).widened() : ColumnType.ANY;
       String label = labels.get(i);
-
       String declaration = type.equals(ColumnType.ANY) ? "" : " " + type.storedName();
       if (isTyped && described.hasLabels()) {
         label = described.columns().get(i).label();

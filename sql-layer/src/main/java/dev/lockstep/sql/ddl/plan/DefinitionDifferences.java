@@ -64,7 +64,6 @@ public final class DefinitionDifferences extends TreeWalker<SQLException> {
   /** Returns the warnings for a definition of the standard mode. */
   public static List<String> warnings(StatementTree definition, Catalog catalog)
       throws SQLException {
-
     DefinitionDifferences found = new DefinitionDifferences(definition, catalog);
     found.statement(definition);
     return List.copyOf(found.warnings);

@@ -72,7 +72,6 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
     if (sql.equals(SchemaReader.CATALOG_QUERY) && ObjectTable.exists(database)) {
       return statement.withSql(StoredCatalog.DEFINING_ROWS);
     }
-
     if (statement.kind() != StatementKind.QUERY
         || statement.writes()
         || statement.lock() != null

@@ -53,9 +53,7 @@ public record Calculation(
 
   private static final int UNITS_SCALE_MAX = 12;
 
-  private static final int FLOAT_SCALE = 60;
   private static final Pattern SCALE = Pattern.compile(":\\d+");
-  private static final Pattern ROUNDING = Pattern.compile("round|trunc|floor|ceil");
 
   /**
    * The maximum number of arguments in a lockstep_number() call that may still be merged with
@@ -155,11 +153,6 @@ public record Calculation(
     String whole =
         type.scale() == 0 ? sql : "round((" + sql + ") * " + powerOfTen(type.scale()) + ")";
     return "CAST(" + whole + " AS " + UNITS_TYPE + "(" + type.scale() + "))";
-  }
-
-  /** Returns the calculation for SQL that gives an exact decimal, perhaps as a text. */
-  public static Calculation ofDigits(String sql) {
-    return new Calculation(SqlType.NUMERIC, "d", List.of(sql), null, false, false);
   }
 
   /** Returns the calculation for a constant, which must be a Long or a BigDecimal. */
@@ -342,21 +335,6 @@ public record Calculation(
     return canRepeatUnits()
         ? "CASE WHEN typeof(%s) = 'real'%s THEN %s ELSE %s END".formatted(units, isLong, slow, fast)
         : slow;
-  }
-
-  /** Returns the same value as a decimal of which all digits count, so that it can be cut up. */
-  public Calculation asDecimal() {
-    Calculation exact = this;
-    if (formula.contains("q")) {
-      // A formula refuses to round a quotient whose lost digits matter, but only its own result.
-      exact =
-          ROUNDING.matcher(formula).find()
-              ? ofDigits(unrounded("digits"))
-              : new Calculation(
-                  type, formula.replace('q', 'd'), arguments, units, mayOverflow, repeatable);
-    }
-    // A bound value may be a floating-point number.
-    return formula.contains("x") ? exact.toScale("round", FLOAT_SCALE) : exact;
   }
 
   private SqlType bounded() {

@@ -186,7 +186,6 @@ public final class Comparisons {
         converted.add(context.longDecimals().nearestReal(operand).withWide(null));
         continue;
       } else if (operand.adapts() && common.isWide() && LongDecimals.areKeptAt(context.site())) {
-
         converted.add(
             context.conversions().toWide(operand, ColumnType.NUMERIC.widened(), Use.COMPARE, null));
         continue;

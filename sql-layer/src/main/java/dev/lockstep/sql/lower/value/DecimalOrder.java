@@ -99,7 +99,6 @@ public final class DecimalOrder {
     if (LongDecimals.isPlain(value)) {
       return keysOfColumn(value.exact().sql());
     }
-
     ShortQuotient quotient = ShortQuotient.of(value, context);
     if (quotient != null) {
       return marked(

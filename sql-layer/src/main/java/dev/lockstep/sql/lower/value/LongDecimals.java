@@ -171,7 +171,6 @@ public final class LongDecimals {
 
   /** Returns a result of a query as a column of the given type holds it. */
   public Operand asResult(Operand value, SqlType type) {
-
     if (!value.isLong() || !type.isWide()) {
       return value.withWide(null);
     }

@@ -150,14 +150,6 @@ final class Assembler {
     add(at -> new Op.Raise(at, false, state, text, Op.NONE, Op.NONE));
   }
 
-  /** Raises an error that no handler catches, and that a new definition gets as a warning. */
-  void fail(String message) {
-    raise(Refusal.UNSUPPORTED, message);
-    if (firstUnbound == null) {
-      firstUnbound = new Unbound(line, message);
-    }
-  }
-
   void raiseIf(int condition, String sqlState, String message) {
     Label fine = new Label();
     jumpUnless(condition, fine);

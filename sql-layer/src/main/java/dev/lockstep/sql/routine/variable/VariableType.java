@@ -52,8 +52,7 @@ public record VariableType(ColumnType column, String name, String domain, boolea
       return of(type);
     }
     return switch (SqlNames.upper(written)) {
-      // INET and CIDR are unknown only during an upgrade.
-      case "NAME", "INET", "CIDR", "MACADDR", "XML" -> TEXT;
+      case "NAME", "MACADDR", "XML" -> TEXT;
       case "REGCLASS", "REGTYPE" -> new VariableType(TEXT.column, written, null, false);
       case "BLOB" -> of(type);
 

@@ -52,7 +52,8 @@ final class DateFunctions {
           scalar("current_date()", "Today", "due < CURRENT_DATE")
               .template("CURRENT_DATE")
               .with(takes().definedBy(Application::template))
-              .with(Volatility.STABLE),
+              .with(Volatility.STABLE)
+              .partlyPortable(),
           scalar(
                   "current_time localtime([digits])",
                   "The time of `now()`; with digits, as a text",
@@ -212,7 +213,8 @@ final class DateFunctions {
                   "All three are `now()`",
                   "seen < transaction_timestamp()")
               .with(takes().definedAs("CURRENT_TIMESTAMP"))
-              .with(Volatility.STABLE),
+              .with(Volatility.STABLE)
+              .partlyPortable(),
           scalar("unixepoch([value, ...])", "The seconds since 1970", "unixepoch(seen)")
               .with(withModifiers().returns(DateFunctions::epochType)),
           scalar("utc_timestamp(digits)", "`now()` as a text", "utc_timestamp(3) IS NULL")

@@ -61,12 +61,11 @@ final class Sums {
   /** Returns null if the plain sum will do. */
   private static @Nullable Calculation exactTotal(Call call) throws StatementException {
     Operand term = call.argument(0);
-
     boolean isExact =
         call.type().is(Kind.DECIMAL)
             && LongDecimals.areKeptAt(call.site(), call.node())
             && (term.isLong() || !term.isQuotient())
-            && !WideSums.isSmall(Calculation.of(term));
+            && !WideSums.fitOneSum(Calculation.of(term));
     return isExact ? new WideSums(call).total() : null;
   }
 

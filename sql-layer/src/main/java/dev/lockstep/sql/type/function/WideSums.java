@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * units of the small terms. Java adds the others.
  */
 final class WideSums {
-  private static final int SMALL_DIGITS_MAX = 10;
+  /** Terms of up to this many digits need no test that sets large ones aside. */
+  private static final int ONE_SUM_DIGITS_MAX = 10;
 
   /** SQLite can add 90 million terms whose units have this many digits. */
   private static final int SMALL_DIGITS = 11;
@@ -59,7 +60,7 @@ final class WideSums {
     String units = calculation.units();
     if (units == null || call.application().options().distinct() || call.keep().isVolatile()) {
       return Calculation.ofWide(inJava(null), type, false);
-    } else if (isSmall(calculation)) {
+    } else if (fitOneSum(calculation)) {
       return joined(type, List.of(call.aggregate("sum", units, null)), null);
     }
     Product product = type.scale() <= SMALL_SCALE_MAX ? product() : null;
@@ -114,14 +115,13 @@ final class WideSums {
   }
 
   /** Whether a term's units are so few that SQLite's {@code sum} has room for their total. */
-  static boolean isSmall(Calculation term) {
+  static boolean fitOneSum(Calculation term) {
     return term.units() != null
         && !term.mayOverflow()
-        && term.type().precision() <= SMALL_DIGITS_MAX;
+        && term.type().precision() <= ONE_SUM_DIGITS_MAX;
   }
 
   private String inJava(@Nullable String condition) throws StatementException {
-
     String sql = call.conversions().withoutOverflow(term).exact().sql();
     ShortQuotient quotient = ShortQuotient.of(term, call.context());
     return call.aggregate(

@@ -61,17 +61,17 @@ final class DescriptionsTest {
       textBlock =
           """
           SELECT n FROM t                                   ; INTEGER    ; NEVER
-          SELECT n / 2 FROM t                               ; BIGINT     ; POSSIBLE
-          SELECT x FROM (SELECT n % 2 AS x FROM t) q        ; BIGINT     ; POSSIBLE
+          SELECT n / 2 FROM t                               ; INTEGER    ; POSSIBLE
+          SELECT x FROM (SELECT n % 2 AS x FROM t) q        ; INTEGER    ; POSSIBLE
           SELECT length(s) FROM t                           ; INTEGER    ; POSSIBLE
-          SELECT coalesce(s, '') FROM t                     ; TEXT       ; NEVER
+          SELECT coalesce(s, '') FROM t                     ; VARCHAR    ; NEVER
           SELECT CASE WHEN n > 0 THEN 1 END FROM t          ; INTEGER    ; POSSIBLE
           SELECT CASE n WHEN 0 THEN 1 END FROM t            ; INTEGER    ; POSSIBLE
           SELECT CASE n WHEN 0 THEN 1 ELSE n END FROM t     ; INTEGER    ; NEVER
           SELECT max(b) FROM t                              ; BLOB       ; POSSIBLE
           SELECT json_object('a', n) FROM t                 ; TEXT       ; POSSIBLE
           SELECT total FROM v                               ; BIGINT     ; NEVER
-          SELECT s FROM v                                   ; VARCHAR(9) ; POSSIBLE
+          SELECT s FROM v                                   ; TEXT       ; POSSIBLE
           SELECT total FROM t LEFT JOIN v ON false          ; BIGINT     ; POSSIBLE
           SELECT (SELECT n FROM t)                          ; INTEGER    ; POSSIBLE
           SELECT n FROM t UNION SELECT NULL                 ; INTEGER    ; POSSIBLE

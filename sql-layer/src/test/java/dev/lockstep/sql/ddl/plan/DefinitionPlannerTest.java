@@ -50,11 +50,11 @@ final class DefinitionPlannerTest {
       textBlock =
           """
           CREATE TABLE n (a DEFAULT upper('x') NOT NULL)              | ('x')) NOT NULL
-          CREATE TABLE n (a INT(11)NOT NULL AUTO_INCREMENT)           | AUTOINCREMENT NOT NULL
-          CREATE TABLE n (a INT IDENTITY(5, 1))                       | SELECT 'n', 4
+          CREATE TABLE n (a INT(11)NOT NULL AUTO_INCREMENT PRIMARY KEY) | PRIMARY KEY AUTOINCREMENT
+          CREATE TABLE n (a INT IDENTITY(5, 1) PRIMARY KEY)           | SELECT 'n', 4
           CREATE TABLE n (a SERIAL PRIMARY KEY ON CONFLICT IGNORE)    | IGNORE AUTOINCREMENT
           ALTER TABLE ONLY t ADD c TIMESTAMP(3) WITH TIME ZONE        | c TIMESTAMPTZ(3)
-          ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p MATCH FULL   | p MATCH FULL)
+          ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p MATCH FULL   | p MATCH full)
           ALTER TABLE IF EXISTS missing ADD a INT                     | DROP INDEX IF EXISTS
           DROP TABLE t CASCADE                                        | DROP TABLE t
           """)
@@ -79,7 +79,7 @@ final class DefinitionPlannerTest {
           CREATE OR REPLACE VIEW IF NOT EXISTS v AS SELECT 1                  | OR REPLACE
           CREATE TRIGGER r AFTER DELETE ON p BEGIN TRUNCATE t; END            | TRUNCATE
           ALTER TABLE t ADD UNIQUE (a) ON CONFLICT IGNORE                     | ON CONFLICT
-          ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH FULL
+          ALTER TABLE t ADD FOREIGN KEY (a, b) REFERENCES p (a, b) MATCH FULL | MATCH full
           ALTER TABLE t ALTER a TYPE TEXT COLLATE NOCASE                      | COLLATE
           ALTER TABLE t ALTER a TYPE INT USING (SELECT 1)                     | subquery
           """)
@@ -118,7 +118,7 @@ final class DefinitionPlannerTest {
   @Test
   void conditionsDoNotHideAnUnknownSchema() {
     assertThatThrownBy(() -> analyzer.analyze("ALTER TABLE archive.t ADD IF NOT EXISTS a INT"))
-        .hasMessageContaining("no such table: archive.t");
+        .hasMessageContaining("there is no schema archive");
   }
 
   private static List<String> warnings(String sql) throws Exception {

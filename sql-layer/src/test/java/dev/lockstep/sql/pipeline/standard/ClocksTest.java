@@ -46,8 +46,8 @@ final class ClocksTest {
           10120; localtimestamp;              1970-01-01 00:00:10.120
           10120; current_time;                00:00:10.120
           10120; current_date;                1970-01-01
-          10120; now()::text;                 1970-01-01 00:00:10.12
-          10000; now()::text;                 1970-01-01 00:00:10
+          10120; now()::text;                 1970-01-01 00:00:10.12+00
+          10000; now()::text;                 1970-01-01 00:00:10+00
           10499; current_timestamp(0);        1970-01-01 00:00:10
           10501; now()::timestamp(0);         1970-01-01 00:00:11
           10160; current_timestamp(1);        1970-01-01 00:00:10.200
@@ -81,7 +81,7 @@ final class ClocksTest {
   void textColumnGetsWholeSeconds() throws Exception {
     writer.execute("CREATE TABLE t (a VARCHAR(19))");
 
-    assertThat(at(10_120, "INSERT INTO t VALUES (coalesce(NULL, now())) RETURNING a"))
+    assertThat(at(10_120, "INSERT INTO t VALUES (coalesce(NULL, localtimestamp)) RETURNING a"))
         .endsWith(":10");
   }
 

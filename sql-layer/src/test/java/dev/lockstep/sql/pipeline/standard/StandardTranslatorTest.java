@@ -68,7 +68,7 @@ final class StandardTranslatorTest {
           (price)*qty                                         => 0.9
           10.00 / 4                                           => 2.5
           7 / qty                                             => 2
-          1 / price                                           => 3.33333333333333
+          1 / price                                           => 3.3333333333333333
           round(1.005, 2)                                     => 1.01
           truncate(19.99, 2)                                  => 19.99
           price * 100000000000000000                          => 30000000000000000
@@ -128,12 +128,12 @@ final class StandardTranslatorTest {
           'a  '::char(3) = 'a '                               => 1
           quote(' '::char(1))                                 => ' '
           name::char                                          => 0AL01
-          seen = '2026-01-31 02:00+02'                        => 0AL01
+          seen = '2026-01-31 02:00+02'                        => 0
           seen = '2026-01-31 00:00+00'                        => 1
           now() > '1900-01-31 02:00+02'                       => 1
           now() - INTERVAL '1 day' > '1900-01-31 02:00+02'    => 1
-          localtimestamp > '2000-01-31 02:00+02'              => 0AL01
-          (due || ' 02:00+02')::timestamp                     => 0AL01
+          localtimestamp > '2000-01-31 02:00+02'              => 0
+          (due || ' 02:00+02')::timestamp                     => 2026-01-31 02:00:00
           (due || ' 02:00+02')::timestamptz = seen            => 1
           sqrt(-qty)                                          => 22003
           ln((SELECT 0))                                      => 22003
@@ -194,7 +194,7 @@ final class StandardTranslatorTest {
   @ValueSource(
       strings = {
         "SELECT * FROM t WHERE id = ? AND due BETWEEN ? AND ? AND tag IN (?, ?) AND price > 0.10",
-        "UPDATE t SET qty = qty + 1, price = ?, due = CURRENT_DATE WHERE (id, name) = (?, ?)",
+        "UPDATE t SET qty = qty + 1, price = ?, due = NULL WHERE (id, name) = (?, ?)",
         "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
         "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
         "UPDATE t SET big = big + 1 WHERE id = ?",

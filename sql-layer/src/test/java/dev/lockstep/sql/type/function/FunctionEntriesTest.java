@@ -38,6 +38,13 @@ final class FunctionEntriesTest {
     }
   }
 
+  /** The examples that convert by the session's zone, and so suit no index. */
+  private static final Set<String> IN_SESSION_ZONE =
+      Set.of(
+          "to_timestamp(qty) < seen",
+          "to_timestamp('2021 13', 'YYYY HH24') < seen",
+          "date_trunc('day', seen, 'Europe/Berlin')");
+
   @TempDir static Path directory;
   private static ExampleDatabase database;
   private final SoftAssertions softly = new SoftAssertions();
@@ -153,7 +160,7 @@ final class FunctionEntriesTest {
 
   @Test
   void everyIndexableFunctionWorksInGeneratedColumns() throws SQLException {
-    for (Example example : examples(SqlFunction::isIndexable)) {
+    for (Example example : indexableExamples()) {
       assertSameAsQuery(
           example,
           "CREATE TABLE u ("
@@ -165,7 +172,7 @@ final class FunctionEntriesTest {
 
   @Test
   void anIndexServesTheQueryWithItsExpression() throws SQLException {
-    for (Example example : examples(SqlFunction::isIndexable)) {
+    for (Example example : indexableExamples()) {
       if (!withValues(example.sql()).equals(example.sql())) {
         // An index holds the length of an interval, which only comparisons use.
         String test = example.sql().startsWith("age(") ? "= INTERVAL '1 day'" : "IS NULL";
@@ -179,6 +186,15 @@ final class FunctionEntriesTest {
             .as(example.sql())
             .startsWith("SEARCH");
       }
+    }
+  }
+
+  @Test
+  void noIndexDependsOnTheZoneOfTheSession() throws SQLException {
+    for (String example : IN_SESSION_ZONE) {
+      softly
+          .assertThat(database.answer("CREATE INDEX i ON item ((" + example + "))"))
+          .startsWith("42P17");
     }
   }
 
@@ -223,6 +239,12 @@ final class FunctionEntriesTest {
         .as(example.in(script))
         .isEqualTo(database.answer(example.in("SELECT @ FROM item")))
         .doesNotMatch("\\d\\w{4} .*");
+  }
+
+  private static List<Example> indexableExamples() {
+    return examples(SqlFunction::isIndexable).stream()
+        .filter(example -> !IN_SESSION_ZONE.contains(example.sql()))
+        .toList();
   }
 
   private static List<Example> examples(Predicate<SqlFunction> test) {

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The types of bound values, where the script {@code bound-types.sql} cannot show them. */
 @Tag("slow")
 final class BoundTypesIT {
-  private static final String OPTIONS =
-      "?dialect=postgresql&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  private static final String OPTIONS = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   @TempDir static Path directory;
   private static LocalCluster cluster;

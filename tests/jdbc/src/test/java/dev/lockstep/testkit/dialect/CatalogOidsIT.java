@@ -15,8 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the scripts cannot ask PostgreSQL: the two forms of an OID, and numbers that last. */
 final class CatalogOidsIT {
@@ -25,7 +23,7 @@ final class CatalogOidsIT {
   @BeforeAll
   static void startNode(@TempDir Path data) throws Exception {
     cluster = LocalCluster.start(data, 1);
-    try (Connection connection = open("dialect=postgresql15")) {
+    try (Connection connection = open()) {
       run(connection, "CREATE TABLE item (id int PRIMARY KEY, name varchar(5))");
       run(connection, "CREATE VIEW names AS SELECT name FROM item");
     }
@@ -36,22 +34,9 @@ final class CatalogOidsIT {
     cluster.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"dialect=postgresql", "sqlMode=standard"})
-  void releasedUrlsSelectNames(String properties) throws SQLException {
-    try (Connection connection = open(properties)) {
-      assertThat(
-              values(
-                  connection,
-                  "SELECT attrelid, atttypid, relnamespace, attrelid || '!' FROM pg_attribute JOIN"
-                      + " pg_class c ON c.oid = attrelid WHERE relname = 'item' AND attnum = 2"))
-          .containsExactly("item", "character varying", "public", "item!");
-    }
-  }
-
   @Test
-  void newDialectSelectsNumbers() throws SQLException {
-    try (Connection connection = open("dialect=postgresql15")) {
+  void columnsShowNumbers() throws SQLException {
+    try (Connection connection = open()) {
       assertThat(
               values(
                   connection,
@@ -64,10 +49,9 @@ final class CatalogOidsIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"dialect=postgresql15", "dialect=postgresql", "sqlMode=standard"})
-  void everyClientCanPassNamesAndNumbers(String properties) throws SQLException {
-    try (Connection connection = open(properties)) {
+  @Test
+  void clientCanPassNamesAndNumbers() throws SQLException {
+    try (Connection connection = open()) {
       Number number = (Number) values(connection, "SELECT 'names'::regclass::bigint").get(0);
       for (Object view : List.of("names", number.longValue())) {
         assertThat(values(connection, "SELECT attname FROM pg_attribute WHERE attrelid = ?", view))
@@ -94,7 +78,7 @@ final class CatalogOidsIT {
         JOIN pg_attrdef d ON adrelid = c.oid AND adnum = 2
         JOIN pg_depend s ON refobjid = c.oid WHERE relname = ?\
         """;
-    try (Connection connection = open("dialect=postgresql15")) {
+    try (Connection connection = open()) {
       run(
           connection,
           "CREATE TABLE draft (id serial PRIMARY KEY, qty int DEFAULT 1 CHECK (qty > 0), code text"
@@ -111,8 +95,8 @@ final class CatalogOidsIT {
     }
   }
 
-  private static Connection open(String properties) throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=5m&" + properties);
+  private static Connection open() throws SQLException {
+    return DriverManager.getConnection(cluster.jdbcUrl() + "?failoverTimeout=5m");
   }
 
   private static void run(Connection connection, String sql) throws SQLException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pg_roles} shows the users as the statement's transaction sees them, and no secret. */
 final class CatalogRolesIT {
-  private static final String DIALECT = "?dialect=postgresql15&failoverTimeout=5m";
+  private static final String PATIENCE = "?failoverTimeout=5m";
 
   private static final String GRANT_IF_EXISTS =
       """
@@ -37,7 +37,7 @@ final class CatalogRolesIT {
   @BeforeAll
   static void startNode(@TempDir Path data) throws Exception {
     cluster = LocalCluster.start(data, 1);
-    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + DIALECT)) {
+    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE)) {
       run(first, "CREATE TABLE item (name text)");
       run(first, "CREATE ROLE admin LOGIN SUPERUSER PASSWORD 'long-enough'");
     }
@@ -231,7 +231,7 @@ final class CatalogRolesIT {
   }
 
   private static Connection login(String user) throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + DIALECT, user, "long-enough");
+    return DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE, user, "long-enough");
   }
 
   private static void run(Connection connection, String sql) throws SQLException {

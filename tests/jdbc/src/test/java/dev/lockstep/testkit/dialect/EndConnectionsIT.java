@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The functions that cancel statements and end connections exist in the standard mode. */
 final class EndConnectionsIT {
-  private static final String DIALECT = "?dialect=postgresql15&failoverTimeout=5m";
+  private static final String PATIENCE = "?failoverTimeout=5m";
 
   @Test
   void functionsNeedNoSystemTableInTheirQuery(@TempDir Path data) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(data, 1);
-        Connection operator = DriverManager.getConnection(cluster.jdbcUrl() + DIALECT);
+        Connection operator = DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE);
         Connection other =
-            DriverManager.getConnection(cluster.jdbcUrl() + DIALECT + "&ApplicationName=other")) {
+            DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE + "&ApplicationName=other")) {
       String id =
           select(
               other,
@@ -42,9 +42,9 @@ final class EndConnectionsIT {
   @Test
   void functionsWorkBesidePostgresSyntaxAndTables(@TempDir Path data) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(data, 1);
-        Connection operator = DriverManager.getConnection(cluster.jdbcUrl() + DIALECT);
+        Connection operator = DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE);
         Connection other =
-            DriverManager.getConnection(cluster.jdbcUrl() + DIALECT + "&ApplicationName=other");
+            DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE + "&ApplicationName=other");
         Statement statement = operator.createStatement()) {
       statement.execute("CREATE TABLE banned (name TEXT)");
       statement.execute("INSERT INTO banned VALUES ('OTHER')");

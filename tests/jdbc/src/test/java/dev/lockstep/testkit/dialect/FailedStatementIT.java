@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a failed statement does to its transaction, for each value of {@code autosave}. */
@@ -30,18 +29,17 @@ final class FailedStatementIT {
       "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000000000) ";
   private static final String ABORTED = "25P02";
 
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private Connection other;
   private Connection user;
 
   @BeforeEach
   void begin() throws SQLException {
-    other = open("dialect=postgresql15");
+    other = open("");
     run(other, "CREATE TABLE wallet (id INT PRIMARY KEY, coins INT CHECK (coins >= 0))");
     run(other, "INSERT INTO wallet VALUES (1, 0), (2, 0)");
-    user = open("dialect=postgresql15");
+    user = open("");
     user.setAutoCommit(false);
   }
 
@@ -247,14 +245,9 @@ final class FailedStatementIT {
     assertThat(coins(other)).isEqualTo(5);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "dialect=lockstep, true",
-    "dialect=postgresql, true",
-    "dialect=postgresql15&autosave=always, false"
-  })
-  void otherwiseTheRestCommits(String properties, boolean warns) throws SQLException {
-    try (Connection lenient = open(properties)) {
+  @Test
+  void withAutosaveTheRestCommits() throws SQLException {
+    try (Connection lenient = open("autosave=always")) {
       lenient.setAutoCommit(false);
       Savepoint savepoint = lenient.setSavepoint();
       fails("23514", lenient, DEBIT);
@@ -269,12 +262,7 @@ final class FailedStatementIT {
       }
 
       assertThat(coins(other)).isEqualTo(10);
-      if (warns) {
-        assertThat((Throwable) lenient.getWarnings()).hasMessageContaining("autosave=never");
-        assertThat((Throwable) lenient.getWarnings().getNextWarning()).isNull();
-      } else {
-        assertThat((Throwable) lenient.getWarnings()).isNull();
-      }
+      assertThat((Throwable) lenient.getWarnings()).isNull();
     }
   }
 

@@ -215,7 +215,7 @@ final class MaterializedViewsIT {
   }
 
   private static String url() {
-    return node.jdbcUrl() + "?dialect=postgresql15";
+    return node.jdbcUrl();
   }
 
   private static Connection connect(String user) throws SQLException {

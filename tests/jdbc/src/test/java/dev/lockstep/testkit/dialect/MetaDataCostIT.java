@@ -27,8 +27,7 @@ final class MetaDataCostIT {
   @Test
   void metadataOfOneTableDescribesNoUnrelatedTable(@TempDir Path data) throws Exception {
     try (LocalCluster node = LocalCluster.start(data, 1);
-        Connection connection =
-            DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql");
+        Connection connection = DriverManager.getConnection(node.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute(
           """
@@ -58,11 +57,11 @@ final class MetaDataCostIT {
     try (LocalCluster node = LocalCluster.start(data, 1);
         Connection connection = DriverManager.getConnection(node.jdbcUrl());
         Statement statement = connection.createStatement()) {
-      statement.execute("ALTER DATABASE SET sql_mode = standard");
+
       statement.execute(
           """
-          CREATE TABLE Shop (b INT, a INT, PRIMARY KEY (a, b));
-          CREATE TABLE "Shop_Item" (a INT, b INT, FOREIGN KEY (b, a) REFERENCES shop (b, a));
+          CREATE TABLE "Shop" (b INT, a INT, PRIMARY KEY (a, b));
+          CREATE TABLE "Shop_Item" (a INT, b INT, FOREIGN KEY (b, a) REFERENCES "Shop" (b, a));
           CREATE VIEW shopxitem AS SELECT a FROM "Shop_Item"
           """);
       String join = "information_schema.tables t LEFT JOIN information_schema.columns c";

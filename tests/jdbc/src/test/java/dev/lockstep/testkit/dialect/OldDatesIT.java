@@ -46,8 +46,7 @@ final class OldDatesIT {
           "1920-01-01 00:00:00",
           "2050-06-01 00:00:00");
 
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private final TimeZone original = TimeZone.getDefault();
   private final TimestampUtils pgjdbc = new TimestampUtils(true, TimeZone::getDefault);
@@ -80,27 +79,22 @@ final class OldDatesIT {
   private void compareIn(String id) throws SQLException {
     TimeZone zone = TimeZone.getTimeZone(id);
     TimeZone.setDefault(zone);
-    try (Connection dialect =
-            DriverManager.getConnection(LOCKSTEP.jdbcUrl() + "?dialect=postgresql15");
-        Connection plain = DriverManager.getConnection(LOCKSTEP.jdbcUrl())) {
+    try (Connection connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl())) {
       for (String time : TIMES) {
         TimeZone.setDefault(zone);
         Timestamp timestamp = Timestamp.valueOf(time);
         Date date = Date.valueOf(time.substring(0, 10));
         place = time + " in " + id;
-        compareDays(dialect, date, timestamp, null);
-        compareDays(plain, date, timestamp, null);
-        compareTimes(dialect, timestamp, null);
-        compareInstants(dialect, date, timestamp);
-        compareArrays(dialect, date, timestamp);
+        compareDays(connection, date, timestamp, null);
+        compareTimes(connection, timestamp, null);
+        compareInstants(connection, date, timestamp);
+        compareArrays(connection, date, timestamp);
 
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
         Calendar calendar = new GregorianCalendar(zone);
         place = time + " with a calendar of " + id;
-        compareDays(dialect, date, timestamp, calendar);
-        compareDays(plain, date, timestamp, calendar);
-        compareTimes(dialect, timestamp, calendar);
-        compareTimes(plain, timestamp, calendar);
+        compareDays(connection, date, timestamp, calendar);
+        compareTimes(connection, timestamp, calendar);
       }
     }
   }

@@ -24,8 +24,7 @@ import org.postgresql.util.PGobject;
 
 /** What pgjdbc's users ask of a connection beyond JDBC. */
 final class PgConnectionIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().withPostgres15Dialect();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   /** An application's class for JSON. */
   public static final class Document extends PGobject {
@@ -105,19 +104,6 @@ final class PgConnectionIT {
         .withMessageStartingWith("large objects are not supported");
     assertThatThrownBy(() -> objects.open(1L)).isInstanceOf(SQLFeatureNotSupportedException.class);
     assertThatThrownBy(() -> objects.delete(1L)).hasMessageContaining("lo_unlink is unknown");
-  }
-
-  /** Such a program may use COPY if it finds a PGConnection, and INSERT otherwise. */
-  @Test
-  void aProgramForTheOlderDialectFindsNone() throws SQLException {
-    String url = LOCKSTEP.jdbcUrl().replace("postgresql15", "postgresql");
-    try (Connection older = DriverManager.getConnection(url);
-        Connection asking = DriverManager.getConnection(url + "&pgConnection=true")) {
-      assertThat(older.isWrapperFor(PGConnection.class)).isFalse();
-      assertThatThrownBy(() -> older.unwrap(PGConnection.class))
-          .hasMessageContaining("pgConnection=true");
-      assertThat(asking.isWrapperFor(PGConnection.class)).isTrue();
-    }
   }
 
   @Test

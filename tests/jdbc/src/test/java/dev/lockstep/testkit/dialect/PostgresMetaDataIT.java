@@ -21,8 +21,7 @@ final class PostgresMetaDataIT {
   @Test
   void metadataIsThatOfPgjdbc(@TempDir Path data) throws Exception {
     try (LocalCluster node = LocalCluster.start(data, 1);
-        Connection connection =
-            DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql")) {
+        Connection connection = DriverManager.getConnection(node.jdbcUrl())) {
       assertThat(RECORD).usingCharset(UTF_8).hasContent(MetaDataListing.of(connection));
       assertThat(connection.getMetaData().getURL())
           .isEqualTo(node.jdbcUrl().replace("jdbc:lockstep:", "jdbc:postgresql:"));

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A result knows which of two tables with one name it comes from. */
 final class ResultsOfSchemasIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().withPostgres15Dialect();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private static final String TABLES =
       """

@@ -54,7 +54,7 @@ final class SchemaMetaDataIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     node = LocalCluster.start(directory, 1);
-    connection = DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql15");
+    connection = DriverManager.getConnection(node.jdbcUrl());
     try (Statement sql = connection.createStatement()) {
       sql.execute(DEFINITIONS);
     }

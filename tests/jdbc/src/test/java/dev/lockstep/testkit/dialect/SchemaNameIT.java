@@ -3,6 +3,7 @@ package dev.lockstep.testkit.dialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,16 +20,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A schema of a migration's own, which is another name for {@code public}. */
+/** A second name of {@code public}, which releases up to 0.5.0 could create. */
 @Tag("slow")
 final class SchemaNameIT {
-  private static final String DIALECT = "?dialect=postgresql&failoverTimeout=5m";
+  private static final String PATIENCE = "?failoverTimeout=5m";
 
   private static final String MIGRATION =
       """
       CREATE TABLE flyway_schema_history (version text);
       CREATE SCHEMA Stock;
-      SET search_path TO stock, public;
       CREATE TYPE stock.size AS ENUM ('s', 'l');
       CREATE SEQUENCE stock.numbers;
       CREATE TABLE stock.stock (id bigint PRIMARY KEY DEFAULT nextval('stock.numbers'::regclass),
@@ -63,8 +63,9 @@ final class SchemaNameIT {
 
   @Test
   void migrationNamesTheSchema() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(node.jdbcUrl() + DIALECT);
+    try (Connection connection = DriverManager.getConnection(node.jdbcUrl() + PATIENCE);
         Statement sql = connection.createStatement()) {
+      sql.execute(SchemaNameView.sql("stock"));
       sql.execute(MIGRATION);
 
       assertThat(texts(sql.executeQuery("SELECT stock.moves(id) FROM stock.large"), 1))
@@ -86,7 +87,7 @@ final class SchemaNameIT {
 
       sql.execute("CREATE SCHEMA IF NOT EXISTS stock");
       fails("42P06", "exists", () -> sql.execute("CREATE SCHEMA stock"));
-      fails("0AL01", "realSchemas=true", () -> sql.execute("CREATE SCHEMA audit"));
+
       fails("2BP01", "still has", () -> sql.execute("DROP SCHEMA stock"));
       fails("0AL01", "by name", () -> sql.execute("DROP SCHEMA IF EXISTS stock CASCADE"));
       fails("3F000", "audit", () -> sql.execute("DROP SCHEMA audit"));
@@ -95,20 +96,20 @@ final class SchemaNameIT {
   }
 
   @Test
-  void currentSchemaNamesOnlyAnEmptyDatabase() throws Exception {
-    String url = node.createDatabase("other") + DIALECT;
+  void nameOfAnEmptyDatabaseCanBeDropped() throws Exception {
+    String url = node.createDatabase("other") + PATIENCE;
     try (Connection connection = DriverManager.getConnection(url + "&currentSchema=app,public");
         Statement sql = connection.createStatement()) {
+      sql.execute(SchemaNameView.sql("app"));
       assertThat(connection.getSchema()).isEqualTo("app");
       sql.execute("CREATE SCHEMA app; CREATE TABLE t (n int)");
-      assertThat(texts(connection.getMetaData().getTables(null, null, "%", null), 2))
+      assertThat(texts(connection.getMetaData().getTables(null, null, "t", null), 2))
           .containsExactly("app");
-      DriverManager.getConnection(url + "&options=-c%20search_path=app").close();
-      fails("0AL01", "is app", () -> DriverManager.getConnection(url + "&currentSchema=second"));
-      fails("0AL01", "is app", () -> connection.setSchema("second"));
 
       sql.execute("DROP TABLE app.t; DROP SCHEMA app; CREATE TABLE theirs (n int)");
-      fails("0AL01", "has theirs", () -> DriverManager.getConnection(url + "&currentSchema=app"));
+      assertThat(connection.getSchema()).isEqualTo("public");
+      sql.execute("CREATE SCHEMA app");
+      fails("42P01", "theirs", () -> sql.execute("SELECT * FROM app.theirs"));
     }
   }
 

@@ -28,7 +28,7 @@ final class SchemaRightsIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     node = LocalCluster.start(directory, 1);
-    String url = node.jdbcUrl() + "?dialect=postgresql15";
+    String url = node.jdbcUrl();
     try (Connection first = DriverManager.getConnection(url)) {
       assertThat(state(first, "CREATE USER boss SUPERUSER PASSWORD 'long-enough'")).isEqualTo(DONE);
     }

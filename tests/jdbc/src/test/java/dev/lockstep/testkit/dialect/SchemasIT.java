@@ -3,6 +3,7 @@ package dev.lockstep.testkit.dialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.lockstep.sql.legacy.schema.SchemaNameView;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What several schemas mean for connections. The script {@code schemas.sql} tests their SQL. */
 final class SchemasIT {
-  private static final String REAL = "?dialect=postgresql15&failoverTimeout=5m";
-  private static final String RELEASED = "?dialect=postgresql&failoverTimeout=5m";
+  private static final String PATIENCE = "?failoverTimeout=5m";
 
   private static final String TENANTS =
       """
@@ -55,14 +55,14 @@ final class SchemasIT {
 
   @BeforeEach
   void createTenants() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, TENANTS);
     }
   }
 
   @Test
   void preparedStatementFollowsTheSearchPath() throws SQLException {
-    try (Connection connection = open(REAL + "&currentSchema=missing,north");
+    try (Connection connection = open(PATIENCE + "&currentSchema=missing,north");
         PreparedStatement items = connection.prepareStatement("SELECT * FROM item WHERE id = ?")) {
       items.setInt(1, 1);
       assertThat(connection.getSchema()).isEqualTo("north");
@@ -82,7 +82,7 @@ final class SchemasIT {
 
   @Test
   void newTableHidesOneThatIsLaterOnThePath() throws SQLException {
-    try (Connection connection = open(REAL + "&currentSchema=west,public")) {
+    try (Connection connection = open(PATIENCE + "&currentSchema=west,public")) {
       assertThat(query(connection, NAME)).containsExactly("public");
       run(connection, "CREATE SCHEMA west; CREATE TABLE item AS SELECT 1 AS id, 'west' AS name");
       assertThat(query(connection, NAME)).containsExactly("west");
@@ -93,7 +93,7 @@ final class SchemasIT {
 
   @Test
   void rollbackUndoesSchemasAndThePath() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       connection.setAutoCommit(false);
       run(connection, "CREATE SCHEMA east");
       run(connection, "ALTER TABLE north.item SET SCHEMA east");
@@ -109,8 +109,8 @@ final class SchemasIT {
 
   @Test
   void rowLockHoldsUnderEveryNameOfItsTableAndForNoOther() throws SQLException {
-    try (Connection holder = open(REAL + "&currentSchema=north");
-        Connection other = open(REAL)) {
+    try (Connection holder = open(PATIENCE + "&currentSchema=north");
+        Connection other = open(PATIENCE)) {
       holder.setAutoCommit(false);
       other.setAutoCommit(false);
       run(holder, "UPDATE item SET name = 'held' WHERE id = 1");
@@ -124,8 +124,9 @@ final class SchemasIT {
 
   @Test
   void tableCannotBeCreatedInSchemaThatIsDroppedMeanwhile() throws SQLException {
-    try (Connection creator = open(REAL + "&isolation=serializable&transactionMode=optimistic");
-        Connection dropper = open(REAL)) {
+    try (Connection creator =
+            open(PATIENCE + "&isolation=serializable&transactionMode=optimistic");
+        Connection dropper = open(PATIENCE)) {
       run(dropper, "CREATE SCHEMA brief");
       creator.setAutoCommit(false);
       run(creator, "CREATE TABLE brief.orphan (id int)");
@@ -140,7 +141,7 @@ final class SchemasIT {
 
   @Test
   void callersPathDoesNotRedirectRoutinesWithMoreRights() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(
           connection,
           """
@@ -166,7 +167,7 @@ final class SchemasIT {
 
   @Test
   void errorsHaveTheUsersNames() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       assertThat(fails("23505", connection, "INSERT INTO north.item VALUES (1, 'again')"))
           .contains("north.item.id", "unique constraint \"item_pkey\"");
       assertThat(fails("42703", connection, "SELECT item.nmae FROM north.item"))
@@ -178,31 +179,17 @@ final class SchemasIT {
   }
 
   @Test
-  void releasedUrlUsesSchemasButCannotChangeThem() throws SQLException {
-    try (Connection plain = open(RELEASED);
-        Connection inNorth = open(RELEASED + "&currentSchema=north")) {
-      assertThat(query(plain, "SELECT name FROM south.item")).containsExactly("south");
-      assertThat(query(inNorth, NAME)).containsExactly("north");
-
-      fails("0AL01", plain, "SET search_path = south, public");
-      fails("0AL01", plain, "CREATE SCHEMA east");
-      assertThatExceptionOfType(SQLException.class).isThrownBy(() -> plain.setSchema("south"));
-      assertThat(query(plain, NAME)).containsExactly("public");
-    }
-  }
-
-  @Test
   void secondNameStaysBesideRealSchemas() throws SQLException {
     String url = node.createDatabase("named");
-    try (Connection released = DriverManager.getConnection(url + RELEASED + "&currentSchema=app");
-        Connection real = DriverManager.getConnection(url + REAL + "&currentSchema=app")) {
-      run(released, "CREATE TABLE app.item (id int, name text)");
+    try (Connection real = DriverManager.getConnection(url + PATIENCE + "&currentSchema=app")) {
+      run(real, SchemaNameView.sql("app"));
+      run(real, "CREATE TABLE app.item (id int, name text)");
       run(real, "CREATE SCHEMA audit; CREATE TABLE audit.item AS SELECT 1 AS id, 'audit' AS name");
       run(real, "INSERT INTO app.item VALUES (1, 'app')");
 
       assertThat(real.getSchema()).isEqualTo("app");
       assertThat(query(real, NAME)).containsExactly("app");
-      assertThat(query(released, "SELECT name FROM public.item")).containsExactly("app");
+      assertThat(query(real, "SELECT name FROM public.item")).containsExactly("app");
     }
   }
 
@@ -210,7 +197,7 @@ final class SchemasIT {
   @Tag("slow")
   void grantAndFeedOnAllTablesOpenNoOtherSchema(@TempDir Path directory) throws Exception {
     try (LocalCluster guarded = LocalCluster.start(directory, 1)) {
-      String url = guarded.jdbcUrl() + REAL;
+      String url = guarded.jdbcUrl() + PATIENCE;
       try (Connection first = DriverManager.getConnection(url)) {
         run(first, TENANTS);
         run(first, "CREATE USER boss SUPERUSER PASSWORD 'long-enough'");
@@ -242,7 +229,7 @@ final class SchemasIT {
 
   @Test
   void tablesNamedAfterLockstepBelongToTheirSchemas() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       for (String schema : List.of("north", "south")) {
         connection.setSchema(schema);
         run(connection, "CREATE TABLE IF NOT EXISTS lockstep_event (name text)");
@@ -255,7 +242,7 @@ final class SchemasIT {
 
   @Test
   void sequenceMayBeInASchemaWithAnApostrophe() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, "CREATE SCHEMA \"it's\"; CREATE SEQUENCE \"it's\".s START 7");
 
       assertThat(query(connection, "SELECT nextval('\"it''s\".s')")).containsExactly("7");
@@ -265,7 +252,7 @@ final class SchemasIT {
 
   @Test
   void routinesPathFollowsARenamedSchema() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       connection.setSchema("north");
       run(connection, "CREATE FUNCTION public.first() RETURNS text STABLE RETURN (" + NAME + ")");
       run(connection, "CREATE VIEW public.shown AS SELECT public.first() AS name");
@@ -278,7 +265,7 @@ final class SchemasIT {
 
   @Test
   void schemaNeitherAdoptsAnObjectNorIsReplacedByAView() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, "CREATE TABLE \"east∷item\" (id int)");
       fails("42710", connection, "CREATE SCHEMA east");
       run(connection, "DROP TABLE \"east∷item\"");
@@ -289,7 +276,7 @@ final class SchemasIT {
 
   @Test
   void indexOfAGeneratedKeyCountsTheColumnsOfTheRightTable() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, "CREATE TABLE sale (a int DEFAULT 1, b int DEFAULT 2)");
       run(connection, "CREATE TABLE south.sale (b int DEFAULT 3, a int DEFAULT 4)");
       for (boolean autoCommit : new boolean[] {true, false}) {
@@ -313,7 +300,7 @@ final class SchemasIT {
 
   @Test
   void newTableIsItsOwnParentOnlyIfThePathFindsItFirst() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, "DROP TABLE public.item, south.item; SET search_path = north, south");
       for (String table : List.of("public.item", "south.item")) {
         run(connection, "CREATE TABLE " + table + " (id int PRIMARY KEY, up int REFERENCES item)");
@@ -326,7 +313,7 @@ final class SchemasIT {
 
   @Test
   void computedNameOfASequenceIsRefused() throws SQLException {
-    try (Connection connection = open(REAL)) {
+    try (Connection connection = open(PATIENCE)) {
       run(connection, "CREATE SEQUENCE s START 10; CREATE SEQUENCE north.s START 20");
 
       fails("0AL01", connection, "INSERT INTO item VALUES (nextval('north.' || 's'))");
@@ -342,7 +329,7 @@ final class SchemasIT {
   @Tag("slow")
   void transactionKeepsEachStatementsPathThroughFailover(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3);
-        Connection connection = DriverManager.getConnection(cluster.jdbcUrl() + REAL)) {
+        Connection connection = DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE)) {
       run(connection, TENANTS);
       connection.setAutoCommit(false);
       for (String schema : List.of("north", "south")) {

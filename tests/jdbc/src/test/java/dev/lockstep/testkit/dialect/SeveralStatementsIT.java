@@ -30,8 +30,7 @@ final class SeveralStatementsIT {
           + "INSERT INTO stock SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM stock WHERE part = ?);";
   private static final String STOCK = "SELECT part * 100 + qty FROM stock ORDER BY part";
 
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().withPostgres15Dialect();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private Connection connection;
 
@@ -105,11 +104,8 @@ final class SeveralStatementsIT {
         .containsExactly("[6.50, 4.00]");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "?dialect=postgresql"})
-  void oneStatementBetweenBeginAndCommitHasOneResult(String properties) throws SQLException {
-    connection.close();
-    connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl().split("\\?", -1)[0] + properties);
+  @Test
+  void oneStatementBetweenBeginAndCommitHasOneResult() throws SQLException {
 
     assertThat(results("BEGIN; INSERT INTO stock VALUES (?, 1); COMMIT", 1)).containsExactly("1");
     assertThat(results("BEGIN; SELECT qty + ? FROM stock; END;", 1)).containsExactly("[2]");

@@ -28,27 +28,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class TimeZonesIT {
   private static LocalCluster node;
-  private static Connection plain;
+
   private static Connection utc;
   private static Connection tokyo;
 
   @BeforeAll
   static void connect(@TempDir Path data) throws Exception {
     node = LocalCluster.start(data, 1);
-    plain = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
     utc = sessionIn("UTC");
     tokyo = sessionIn("Asia/Tokyo");
   }
 
   private static Connection sessionIn(String zone) throws SQLException {
-    Connection connection = DriverManager.getConnection(node.jdbcUrl() + "?dialect=postgresql");
+    Connection connection = DriverManager.getConnection(node.jdbcUrl());
     execute(connection, "SET TIME ZONE '" + zone + "'");
     return connection;
   }
 
   @AfterAll
   static void close() throws Exception {
-    plain.close();
     utc.close();
     tokyo.close();
     node.close();
@@ -63,65 +61,28 @@ final class TimeZonesIT {
         "CREATE VIEW run_hour AS SELECT id, extract(hour FROM at) AS hour FROM run",
         "CREATE TRIGGER run_day AFTER INSERT ON run BEGIN UPDATE run SET day = '2026-01-31"
             + " 20:00Z'::timestamptz WHERE id = NEW.id; END");
-    // A connection without the property must not take the zone out of a definition.
+    // A session in UTC must not take the zone out of a definition.
     execute(
-        plain,
+        utc,
         "ALTER TABLE run RENAME COLUMN at TO a",
         "ALTER TABLE run RENAME COLUMN a TO at",
         "ALTER TABLE run ALTER COLUMN id TYPE NUMERIC(4,0)");
     execute(tokyo, "INSERT INTO run (id) VALUES (1)");
-    execute(plain, "INSERT INTO run (id) VALUES (2)");
+    execute(utc, "INSERT INTO run (id) VALUES (2)");
 
-    assertThat(values(plain, "SELECT (noted - at) || ' ' || day FROM run ORDER BY id"))
+    assertThat(values(utc, "SELECT (noted - at) || ' ' || day FROM run ORDER BY id"))
         .containsExactly("09:00:00 2026-02-01", "00:00:00 2026-01-31");
-    execute(plain, "UPDATE run SET at = '2026-01-31 20:00'");
+    execute(utc, "UPDATE run SET at = '2026-01-31 20:00'");
     assertThat(values(tokyo, "SELECT max(hour) FROM run_hour")).containsExactly("5");
+
     assertThat(values(utc, "SELECT max(hour) FROM run_hour")).containsExactly("20");
-    assertThat(values(plain, "SELECT max(hour) FROM run_hour")).containsExactly("20");
     assertThat(warningOf(tokyo, "INSERT INTO run (id) SELECT id FROM run_hour")).isEmpty();
-  }
-
-  @Test
-  void definitionsWithoutThePropertyStayInUtcAndWarn() throws SQLException {
-    String view = "VIEW old_month AS SELECT date_trunc('month', at) AS month FROM old";
-    execute(
-        plain,
-        "CREATE TABLE old (id INT, at TIMESTAMPTZ DEFAULT '2026-01-31 20:00', noted TIMESTAMP"
-            + " DEFAULT now(), in_utc TIMESTAMP DEFAULT (now() AT TIME ZONE 'UTC'), day DATE)",
-        "CREATE " + view,
-        "CREATE VIEW old_outer AS SELECT * FROM old_month",
-        "CREATE VIEW old_plain AS SELECT at, noted::date AS day FROM old",
-        "CREATE TRIGGER old_day AFTER INSERT ON old BEGIN UPDATE old SET day = CURRENT_DATE; END");
-    execute(
-        tokyo,
-        "ALTER TABLE old RENAME COLUMN at TO a",
-        "ALTER TABLE old RENAME COLUMN a TO at",
-        "ALTER TABLE old ALTER COLUMN id TYPE NUMERIC(4,0)");
-
-    assertThat(warningOf(tokyo, "INSERT INTO old (id) VALUES (1)"))
-        .contains("the default of old.noted computes in UTC", "the trigger old_day")
-        .doesNotContain("in_utc", "old.at");
-    assertThat(values(plain, "SELECT at || ' ' || (noted - in_utc) FROM old"))
-        .containsExactly("2026-01-31 20:00:00 00:00:00");
-    assertThat(warningOf(tokyo, "SELECT * FROM old_outer")).contains("the view old_month");
-    assertThat(warningOf(tokyo, "SELECT * FROM old_plain")).isEmpty();
-    assertThat(warningOf(utc, "SELECT * FROM old_outer")).isEmpty();
-    assertThat(warningOf(plain, "SELECT * FROM old_outer")).isEmpty();
-
-    execute(
-        tokyo,
-        "ALTER TABLE old ALTER COLUMN noted SET DEFAULT now()",
-        "CREATE OR REPLACE " + view,
-        "DROP TRIGGER old_day");
-    assertThat(warningOf(tokyo, "INSERT INTO old (id) SELECT 2 FROM old_outer")).isEmpty();
-    assertThat(values(tokyo, "SELECT DISTINCT month::text FROM old_outer"))
-        .containsExactly("2026-02-01 00:00:00+09");
   }
 
   @Test
   void manualConvertsTimestampsThatWereStoredInUtc() throws SQLException {
     execute(
-        plain,
+        utc,
         "CREATE TABLE orders (placed TIMESTAMP DEFAULT now(), shipped TIMESTAMP, due TIMESTAMPTZ)",
         "INSERT INTO orders VALUES ('2026-07-01 10:00', '2026-07-01 10:00', '2026-07-01 12:00')");
 
@@ -140,7 +101,7 @@ final class TimeZonesIT {
   @Test
   void comparisonsSearchIndexesButNoIndexOfUtcDays() throws SQLException {
     execute(
-        plain,
+        utc,
         "CREATE TABLE sale (sold TIMESTAMPTZ, noted TIMESTAMP, due DATE)",
         "CREATE INDEX by_sold ON sale (sold)",
         "CREATE INDEX by_noted ON sale (noted)",
@@ -166,14 +127,14 @@ final class TimeZonesIT {
     String month = "SELECT count(*) FROM sale WHERE date_trunc('month', sold) = '2026-02-01'";
     assertThat(values(tokyo, day)).containsExactly("1");
     assertThat(values(tokyo, month)).containsExactly("1");
-    assertThat(values(plain, day)).containsExactly("0");
-    assertThat(values(plain, "EXPLAIN QUERY PLAN " + month))
+    assertThat(values(utc, day)).containsExactly("0");
+    assertThat(values(utc, "EXPLAIN QUERY PLAN " + month))
         .anyMatch(step -> step.contains("by_month"));
   }
 
   @Test
   void transactionAndUpdatableResultUseTheZone() throws SQLException {
-    execute(plain, "CREATE TABLE shift (at TIMESTAMPTZ PRIMARY KEY, ends TIMESTAMPTZ, day DATE)");
+    execute(utc, "CREATE TABLE shift (at TIMESTAMPTZ PRIMARY KEY, ends TIMESTAMPTZ, day DATE)");
     try (Connection session = sessionIn("Asia/Tokyo");
         Statement statement =
             session.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)) {
@@ -190,7 +151,7 @@ final class TimeZonesIT {
       session.commit();
     }
 
-    assertThat(values(plain, "SELECT concat_ws(', ', at, ends, day) FROM shift"))
+    assertThat(values(utc, "SELECT concat_ws(', ', at, ends, day) FROM shift"))
         .containsExactly("2026-01-31 20:00:00, 2026-02-01 04:00:00, 2026-02-01");
   }
 
@@ -208,7 +169,7 @@ final class TimeZonesIT {
             List.of(
                 "ALTER TABLE %s ALTER at TYPE TIMESTAMPTZ(3)".formatted(table),
                 "CREATE TABLE %1$s_copy (LIKE %1$s INCLUDING ALL)".formatted(table))) {
-          for (Connection other : List.of(plain, utc, berlin)) {
+          for (Connection other : List.of(utc, berlin)) {
             assertThatThrownBy(() -> execute(other, change), change)
                 .hasMessageContaining("another time zone");
           }
@@ -218,10 +179,45 @@ final class TimeZonesIT {
     }
   }
 
+  /** The switch keeps no text that the two kinds would group differently. */
   @Test
-  void definitionsWithoutTheDialectKeepUtc() throws SQLException {
+  void definitionsFromSqlitesKindAreMigratedOrRefused(@TempDir Path data) throws Exception {
+    try (LocalCluster other = LocalCluster.startInSqliteMode(data, 1)) {
+      try (Connection before = DriverManager.getConnection(other.jdbcUrl())) {
+        execute(
+            before,
+            "CREATE TABLE old (id INT, at TIMESTAMPTZ, noted TIMESTAMP DEFAULT CURRENT_TIMESTAMP,"
+                + " day DATE)",
+            "CREATE TRIGGER old_day AFTER INSERT ON old BEGIN UPDATE old SET day = CURRENT_DATE;"
+                + " END",
+            "CREATE VIEW today AS SELECT count(*) FROM old WHERE at >= '2026-02-01'",
+            "CREATE VIEW textless AS SELECT CURRENT_DATE AS d, 1 + 2 || 3 AS n",
+            "CREATE VIEW outer_view AS SELECT d FROM textless",
+            "ALTER DATABASE SET sql_mode = standard");
+      }
+      try (Connection session =
+          DriverManager.getConnection(other.jdbcUrl() + "?options=-c%20TimeZone=UTC")) {
+        assertThat(warningOf(session, "SELECT * FROM outer_view")).isEmpty();
+        execute(session, "SET TIME ZONE 'Asia/Tokyo'");
+
+        assertThat(warningOf(session, "INSERT INTO old (id, at) VALUES (1, '2026-01-31 20:00Z')"))
+            .isEmpty();
+
+        assertThat(values(session, "SELECT * FROM today")).containsExactly("1");
+        assertThat(
+                values(session, "SELECT count(*) FROM old WHERE noted <= now() AT TIME ZONE 'UTC'"))
+            .containsExactly("1");
+        assertThatThrownBy(() -> execute(session, "SELECT * FROM outer_view"))
+            .hasMessageContaining("the view textless computes in UTC")
+            .hasFieldOrPropertyWithValue("SQLState", "55000");
+      }
+    }
+  }
+
+  @Test
+  void checksWrittenInUtcKeepIt() throws SQLException {
     execute(
-        plain,
+        utc,
         "CREATE TABLE early (at TIMESTAMPTZ CHECK (extract(hour FROM at) < 12), late BOOLEAN"
             + " GENERATED ALWAYS AS (at > '2026-07-01 12:00') STORED)");
     execute(

@@ -1,2 +1,2 @@
-/** Tests of connections with {@code dialect=postgresql}. */
+/** Tests of what connections to a database of PostgreSQL's kind have from pgjdbc. */
 package dev.lockstep.testkit.dialect;

@@ -40,7 +40,7 @@ final class SqlLogicIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 1);
+    nodes = LocalCluster.startInSqliteMode(directory, 1);
   }
 
   @AfterAll

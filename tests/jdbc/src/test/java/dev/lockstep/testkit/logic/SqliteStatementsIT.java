@@ -44,7 +44,7 @@ final class SqliteStatementsIT {
             .toList();
     assertThat(statements).hasSizeGreaterThan(300);
     List<String> differences = new ArrayList<>();
-    try (LocalCluster nodes = LocalCluster.start(directory, 3);
+    try (LocalCluster nodes = LocalCluster.startInSqliteMode(directory, 3);
         Connection here = DriverManager.getConnection(nodes.jdbcUrl());
         Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:?foreign_keys=true")) {
       for (String line : statements) {

@@ -34,7 +34,7 @@ final class StandardSqlIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.startInSqliteMode(directory, 3);
   }
 
   @AfterAll

@@ -35,12 +35,14 @@ final class ArraysIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     sql = TypedSession.open(cluster.jdbcUrl());
     // SQLite's mode declares these columns as 0.2.0 did.
     sql.run("CREATE TABLE old (id INT, tags TEXT[], sizes INTEGER ARRAY)");
     sql.run("INSERT INTO old VALUES (1, '{a, b}', '{10, 9}'), (2, 'no array', NULL)");
     sql.run("ALTER DATABASE SET sql_mode = standard");
+    sql.close();
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("SELECT * FROM old");
   }
 

@@ -69,7 +69,7 @@ final class BeforeTriggersIT {
   }
 
   private static TypedSession open() throws SQLException {
-    return TypedSession.open(node.jdbcUrl() + "?sqlMode=standard");
+    return TypedSession.open(node.jdbcUrl());
   }
 
   @Test

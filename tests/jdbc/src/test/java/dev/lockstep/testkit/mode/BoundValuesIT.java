@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Bound values of the standard mode, where the script {@code parameters.sql} cannot show them. */
 @Tag("slow")
 final class BoundValuesIT {
-  private static final String OPTIONS =
-      "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  private static final String OPTIONS = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   @TempDir static Path nodeData;
   private static LocalCluster node;
@@ -94,8 +93,7 @@ final class BoundValuesIT {
     String sql =
         "WITH given AS (SELECT ? AS x) SELECT coalesce(x, name), name = x"
             + " FROM given, (SELECT CAST('pen' AS TEXT) AS name) AS article";
-    try (Connection connection =
-            DriverManager.getConnection(node.jdbcUrl() + OPTIONS + "&dialect=postgresql");
+    try (Connection connection = DriverManager.getConnection(node.jdbcUrl() + OPTIONS);
         PreparedStatement query = connection.prepareStatement(sql)) {
       // Hibernate binds a NULL of unknown type in this way.
       query.setNull(1, Types.VARBINARY);

@@ -37,7 +37,7 @@ final class ChangedTypeIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    other = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    other = TypedSession.open(cluster.jdbcUrl());
     other.run("CREATE TABLE t (id INT PRIMARY KEY, v DECIMAL(10,2)); CREATE TABLE log (v REAL)");
     other.run("INSERT INTO t VALUES (1, 1.23)");
     transaction = TypedSession.open(cluster.jdbcUrl());

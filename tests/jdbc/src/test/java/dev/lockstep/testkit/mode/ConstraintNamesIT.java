@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 final class ConstraintNamesIT {
   @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode().keepingData();
+  static final LockstepExtension NODE = LockstepExtension.oneNode().keepingData();
 
   private static final String SCHEMA =
       """

@@ -24,9 +24,7 @@ final class DefaultCollationIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster =
-        LocalCluster.start(
-            directory, 1, node -> node.withStandardMode(true).withCollation("de-x-icu"));
+    cluster = LocalCluster.start(directory, 1, node -> node.withCollation("de-x-icu"));
     sql = open("");
     // With statistics, the planner would know that three rows are quickly sorted.
     sql.run("ALTER DATABASE SET auto_analyze = off");
@@ -42,8 +40,7 @@ final class DefaultCollationIT {
   }
 
   private static TypedSession open(String properties) throws SQLException {
-    return TypedSession.open(
-        cluster.jdbcUrl() + "?dialect=postgresql15&loginTimeout=3m" + properties);
+    return TypedSession.open(cluster.jdbcUrl() + "?loginTimeout=3m" + properties);
   }
 
   @AfterAll
@@ -138,22 +135,5 @@ final class DefaultCollationIT {
         .hasFieldOrPropertyWithValue("SQLState", "55000");
     assertThat(sql.run("SELECT datlocprovider, daticulocale FROM pg_database"))
         .containsExactly("i de");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "?dialect=postgresql"})
-  void releasedPlugInsDoNotDropTheDefault(String properties) throws SQLException {
-    String whatToDrop =
-        """
-        SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE')
-            || ' IF EXISTS main."' || replace(name, '"', '""') || '"'
-        FROM pragma_table_list AS listed
-        WHERE schema = 'main' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'
-        """;
-    try (TypedSession plugIn = TypedSession.open(cluster.jdbcUrl() + properties)) {
-      assertThat(plugIn.run(whatToDrop))
-          .contains("DROP VIEW IF EXISTS main.\"shown\"")
-          .noneMatch(drop -> drop.contains("lockstep_collation_default"));
-    }
   }
 }

@@ -30,7 +30,7 @@ final class DefinitionRightsIT {
   @Test
   void userWhoMayInsertTakesKeysAndChangesNothingElse(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
-      try (TypedSession first = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard")) {
+      try (TypedSession first = TypedSession.open(cluster.jdbcUrl())) {
         first.run("CREATE TYPE mood AS ENUM ('sad'); CREATE SEQUENCE s");
         first.run("CREATE TABLE item (id SERIAL PRIMARY KEY, n SERIAL, m mood)");
         first.run("CREATE TABLE secret (id SERIAL PRIMARY KEY)");

@@ -25,8 +25,8 @@ final class EnumIndexIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1, node -> node.withStandardMode(true));
-    sql = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql15&loginTimeout=3m");
+    cluster = LocalCluster.start(directory, 1);
+    sql = TypedSession.open(cluster.jdbcUrl() + "?loginTimeout=3m");
     // With statistics, the planner would know that three rows are quickly sorted.
     sql.run("ALTER DATABASE SET auto_analyze = off");
   }

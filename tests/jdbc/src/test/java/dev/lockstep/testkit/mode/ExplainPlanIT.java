@@ -36,7 +36,7 @@ final class ExplainPlanIT {
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
-    sql = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql");
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run(
         """
         ALTER DATABASE SET auto_analyze = off;
@@ -229,8 +229,10 @@ final class ExplainPlanIT {
   }
 
   @Test
-  void withoutTheDialectPlainExplainListsBytecode() throws SQLException {
-    try (TypedSession plain = TypedSession.open(cluster.jdbcUrl())) {
+  void inSqlitesKindPlainExplainListsBytecode(@TempDir Path data) throws Exception {
+    try (LocalCluster other = LocalCluster.startInSqliteMode(data, 1);
+        TypedSession plain = TypedSession.open(other.jdbcUrl())) {
+      plain.run("CREATE TABLE country (name TEXT)");
       assertThat(plain.run("EXPLAIN SELECT * FROM country").get(0)).contains("Init");
       assertThat(plain.run("EXPLAIN ANALYZE SELECT * FROM country"))
           .startsWith("Seq Scan on country", "Rows: 0");

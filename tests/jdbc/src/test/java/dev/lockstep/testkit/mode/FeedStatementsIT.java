@@ -38,7 +38,7 @@ final class FeedStatementsIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory.resolve("cluster"), 1);
+    cluster = LocalCluster.startInSqliteMode(directory.resolve("cluster"), 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
     url = cluster.jdbcUrl() + "?failoverTimeout=5m&loginTimeout=5m";
     sql = TypedSession.open(url);
@@ -259,6 +259,8 @@ final class FeedStatementsIT {
     sql.run(
         "CREATE TABLE bill (sum DECIMAL(15,2), due DATE); CREATE FEED bills ON bill KEEP 1 DAY");
     sql.run("ALTER DATABASE SET sql_mode = standard");
+    sql.close();
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("INSERT INTO bill VALUES (1234567890123.45 + 0.12, DATE '2026-02-28' + 1)");
     sql.run("ALTER TABLE bill ALTER COLUMN sum TYPE DECIMAL(15,1)");
     sql.run("ALTER FEED bills KEEP 2 DAYS; DELETE FROM bill");

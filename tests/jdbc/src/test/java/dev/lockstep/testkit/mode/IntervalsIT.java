@@ -25,12 +25,14 @@ final class IntervalsIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     sql = TypedSession.open(cluster.jdbcUrl());
     // SQLite's mode declares this column as 0.2.0 did.
     sql.run("CREATE TABLE old (id INT, d INTERVAL)");
     sql.run("INSERT INTO old VALUES (1, '9 min'), (2, '10 min')");
     sql.run("ALTER DATABASE SET sql_mode = standard");
+    sql.close();
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("CREATE TABLE job (a TIMESTAMP, b TIMESTAMP, d INTERVAL)");
   }
 

@@ -20,13 +20,15 @@ final class JsonAndBytesIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     sql = TypedSession.open(cluster.jdbcUrl());
     // SQLite's mode declares these columns as 0.2.0 did.
     sql.run("CREATE TABLE old (id INT, d JSONB, b BYTEA, c CITEXT, t TEXT)");
     sql.run("INSERT INTO old VALUES (1, jsonb('{\"a\":1}'), '\\x41', 'A', '{}')");
     sql.run("CREATE INDEX old_t ON old (json(t) ->> 'a')");
     sql.run("ALTER DATABASE SET sql_mode = standard");
+    sql.close();
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("SELECT * FROM old");
   }
 

@@ -19,30 +19,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LiteralFloatsIT {
   private static LocalCluster cluster;
   private static TypedSession sql;
-  private static TypedSession released;
 
-  /** Widening lowers 4.2 and raises 4.3. */
+  /** Rows 2 and 5 are widened, as earlier releases stored them. That lowers 4.2 and raises 4.3. */
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1, node -> node.withStandardMode(true));
-    sql = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql15&loginTimeout=3m");
-    released = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql");
+    cluster = LocalCluster.start(directory, 1);
+    sql = TypedSession.open(cluster.jdbcUrl() + "?loginTimeout=3m");
     // With statistics, the planner would know that a few rows are quickly scanned.
     sql.run("ALTER DATABASE SET auto_analyze = off");
-    released.run("CREATE TABLE film (id INT PRIMARY KEY, stars REAL)");
-    released.run("CREATE INDEX by_stars ON film (stars, id)");
-    released.run("CREATE VIEW rated AS SELECT id, stars AS rating FROM film");
-    released.run(
+    sql.run("CREATE TABLE film (id INT PRIMARY KEY, stars REAL)");
+    sql.run("CREATE INDEX by_stars ON film (stars, id)");
+    sql.run("CREATE VIEW rated AS SELECT id, stars AS rating FROM film");
+    sql.run(
         "CREATE FUNCTION count_of(r REAL) RETURNS BIGINT AS 'SELECT count(*) FROM film WHERE stars"
             + " = r' LANGUAGE sql");
-    released.run("INSERT INTO film VALUES (1, 4.2), (2, ?), (4, 4.3), (5, ?)", 4.2f, 4.3f);
+    sql.run(
+        "INSERT INTO film VALUES (1, 4.2), (2, ?), (4, 4.3), (5, ?)", (double) 4.2f, (double) 4.3f);
     sql.run("INSERT INTO film VALUES (3, ?), (6, ?), (7, NULL)", 4.2f, 4.3f);
   }
 
   @AfterAll
   static void stop() throws SQLException {
     sql.close();
-    released.close();
     cluster.close();
   }
 
@@ -145,9 +143,9 @@ final class LiteralFloatsIT {
 
   @Test
   void keysStillFindTheirDuplicatesAndParents() throws SQLException {
-    released.run("CREATE TABLE size (inches REAL PRIMARY KEY)");
-    released.run("CREATE TABLE shoe (inches REAL REFERENCES size)");
-    released.run("INSERT INTO size VALUES (?)", 4.2f);
+    sql.run("CREATE TABLE size (inches REAL PRIMARY KEY)");
+    sql.run("CREATE TABLE shoe (inches REAL REFERENCES size)");
+    sql.run("INSERT INTO size VALUES (?)", (double) 4.2f);
 
     sql.assertRefused("23505", "INSERT INTO size VALUES (?)", 4.2f);
     assertThat(sql.run("INSERT INTO shoe VALUES (?) RETURNING inches", 4.2f))
@@ -167,13 +165,8 @@ final class LiteralFloatsIT {
   }
 
   @Test
-  void releasedUrlTellsTheFormsApart() throws SQLException {
-    assertThat(released.run("SELECT id FROM film WHERE stars = ?", 4.2f)).containsExactly("2");
-  }
-
-  @Test
   void updateFromTheManualLeavesOneForm() throws SQLException {
-    released.run("CREATE TABLE old AS SELECT * FROM film");
+    sql.run("CREATE TABLE old AS SELECT * FROM film");
 
     sql.run("UPDATE old SET stars = lockstep_real_literal(stars)");
 

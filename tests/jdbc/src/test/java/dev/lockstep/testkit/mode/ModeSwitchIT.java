@@ -50,9 +50,15 @@ final class ModeSwitchIT {
   private TypedSession sql;
 
   private void start(int nodes) throws Exception {
-    cluster = LocalCluster.start(directory, nodes);
+    cluster = LocalCluster.startInSqliteMode(directory, nodes);
     cluster.awaitLeader(PATIENCE);
     url = cluster.jdbcUrl() + "?connectTimeout=5m&failoverTimeout=5m&loginTimeout=5m";
+    sql = TypedSession.open(url);
+  }
+
+  /** The switch ends the connections of SQLite's kind. */
+  private void reconnect() throws SQLException {
+    sql.close();
     sql = TypedSession.open(url);
   }
 
@@ -96,6 +102,7 @@ final class ModeSwitchIT {
     sql.run(SWITCH);
     sql.run("DELETE FROM account WHERE name = 'Zoe'");
     sql.connection().commit();
+    reconnect();
 
     assertThat(sql.connection().getClientInfo("sqlMode")).isEqualTo("standard");
     assertThat(sql.run("SELECT total, share FROM tripled, audit")).containsExactly("0.60 3.33");
@@ -188,6 +195,7 @@ final class ModeSwitchIT {
   void plainBackupIsSoundForSqliteAndRestoresTheMode() throws Exception {
     start(1);
     sql.run("CREATE VIEW lockstep_standard_mode AS SELECT 1; " + SHOP);
+    reconnect();
     sql.run("ALTER TABLE account ADD twice DECIMAL(12,2) AS (balance * 2)");
     sql.run("CREATE VIEW each_tripled AS SELECT balance * 3 AS amount FROM account");
     Path restored = Files.createDirectory(directory.resolve("restored"));
@@ -224,6 +232,7 @@ final class ModeSwitchIT {
   void plainBackupKeepsDefinitionsThatNeedANode() throws Exception {
     start(1);
     sql.run(SWITCH);
+    reconnect();
     sql.run(
         """
         CREATE TABLE t (mail TEXT CHECK (mail ~ '@' AND mail = lower(mail)),
@@ -260,6 +269,7 @@ final class ModeSwitchIT {
     try {
       await().atMost(PATIENCE).until(() -> !sql.run("SELECT 1 FROM till WHERE cash > 0").isEmpty());
       sql.run(SWITCH);
+      reconnect();
       for (int i = 0; i < 20; i++) {
         sql.run("ALTER TABLE till ADD day" + i + " DATE");
         if (i == 10) {
@@ -276,9 +286,13 @@ final class ModeSwitchIT {
 
   private int payUntil(AtomicBoolean done) throws SQLException {
     int count = 0;
-    try (TypedSession cashier = TypedSession.open(url)) {
-      for (; !done.get(); count++) {
-        cashier.run("UPDATE till SET cash = cash + ? WHERE rowid = 1", new BigDecimal("0.25"));
+    while (!done.get()) {
+      try (TypedSession cashier = TypedSession.open(url)) {
+        for (; !done.get(); count++) {
+          cashier.run("UPDATE till SET cash = cash + ? WHERE rowid = 1", new BigDecimal("0.25"));
+        }
+      } catch (SQLException e) {
+        assertThat(e.getSQLState()).as("the switch ends the connection").isEqualTo("57P01");
       }
     }
     return count;

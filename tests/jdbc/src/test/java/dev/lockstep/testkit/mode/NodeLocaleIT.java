@@ -12,8 +12,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** In some locales, Java formats a number with digits that SQLite cannot read. */
 @Isolated
 final class NodeLocaleIT {
-  @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().withPostgres15Dialect();
+  @RegisterExtension static final LockstepExtension NODE = LockstepExtension.oneNode();
 
   @Test
   void generatedSqlHasAsciiDigits() throws SQLException {

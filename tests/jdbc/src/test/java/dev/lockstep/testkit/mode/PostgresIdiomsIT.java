@@ -27,7 +27,7 @@ final class PostgresIdiomsIT {
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
-    sql = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("CREATE TABLE device (name TEXT, settings JSONB, tags TEXT[], sizes INTEGER ARRAY)");
     sql.run("INSERT INTO device VALUES ('n', '{\"a\":1}', '{red}', '{1}')");
     sql.run("CREATE VIEW shown AS SELECT * FROM device");

@@ -22,7 +22,7 @@ final class PostgresRolesIT {
   @BeforeAll
   static void startNode() throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    try (TypedSession first = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql")) {
+    try (TypedSession first = TypedSession.open(cluster.jdbcUrl())) {
       first.run("CREATE TABLE early (id INT)");
       // A database without users has no grants to copy.
       first.run("ALTER TABLE early RENAME TO item");
@@ -136,24 +136,18 @@ final class PostgresRolesIT {
   }
 
   @Test
-  void migrationsGrantRightsThatFollowARenameInPostgresDialect() throws SQLException {
+  void migrationsGrantRightsThatFollowARename() throws SQLException {
     try (TypedSession app = newUser("app");
         TypedSession plain = newUser("migrations")) {
       admin.run("GRANT USAGE, CREATE ON SCHEMA public TO migrations");
       plain.run("CREATE TABLE team (id INT); GRANT SELECT ON team TO app");
       plain.assertRefused("42501", "GRANT CREATE TO app");
       plain.assertRefused("42501", "GRANT admin TO app");
-      try (TypedSession postgres = login("migrations&dialect=postgresql")) {
-        postgres.run("BEGIN");
-        postgres.run("ALTER TABLE team RENAME TO teams");
-        postgres.run("INSERT INTO teams VALUES (1)");
-        postgres.run("COMMIT");
-      }
+      plain.run("BEGIN");
+      plain.run("ALTER TABLE team RENAME TO teams");
+      plain.run("INSERT INTO teams VALUES (1)");
+      plain.run("COMMIT");
       assertThat(app.run("SELECT * FROM teams")).containsExactly("1");
-      assertThat(warningOf(plain, "ALTER TABLE teams RENAME TO squads"))
-          .contains("grants on teams");
-      app.assertRefused("42501", "SELECT * FROM squads");
-      assertThat(warningOf(plain, "ALTER TABLE squads RENAME TO crews")).isEmpty();
     }
   }
 
@@ -183,14 +177,12 @@ final class PostgresRolesIT {
   @Test
   void rightsInAnotherSchemaOpenNoTableOfThisOne() throws SQLException {
     try (TypedSession monitor = newUser("monitor");
-        TypedSession ported = login("admin&dialect=postgresql")) {
+        TypedSession ported = login("admin")) {
       ported.assertRefused("3F000", "GRANT SELECT ON ALL TABLES IN SCHEMA pg_catalog TO monitor");
       ported.assertRefused("3F000", "GRANT CREATE ON SCHEMA scratch TO monitor");
       ported.assertRefused("3F000", "GRANT SELECT ON archive.item TO monitor");
       ported.run("GRANT USAGE ON SCHEMA information_schema TO monitor");
       monitor.assertRefused("42501", "SELECT * FROM item");
-      assertThat(warningOf(admin, "GRANT INSERT ON ALL TABLES IN SCHEMA shop TO monitor"))
-          .contains("shop is ignored");
       assertThat(warningOf(ported, "GRANT SELECT ON ALL TABLES IN SCHEMA public TO monitor"))
           .isEmpty();
       monitor.run("SELECT * FROM item");

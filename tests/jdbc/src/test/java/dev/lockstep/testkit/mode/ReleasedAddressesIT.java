@@ -33,7 +33,7 @@ final class ReleasedAddressesIT {
       Files.move(directory.resolve("n1"), directory.resolve("unused"));
       ReleasedColumnsIT.unpack("/addresses-of-0.4.0.zip", directory.resolve("n1"));
       cluster.startElsewhere("n1");
-      try (TypedSession sql = TypedSession.open(cluster.jdbcUrl() + "?dialect=postgresql")) {
+      try (TypedSession sql = TypedSession.open(cluster.jdbcUrl())) {
         await()
             .atMost(Duration.ofMinutes(3))
             .until(() -> agreedFormat(cluster) >= FirstFormat.NETWORK_TYPES);

@@ -67,12 +67,11 @@ final class RoutineRightsIT {
   @Test
   void callersNeedExecuteAndTheRightsOfEveryBranch(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
-      try (TypedSession first = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard")) {
+      try (TypedSession first = TypedSession.open(cluster.jdbcUrl())) {
         first.run(SCHEMA);
         first.run("CREATE USER boss SUPERUSER PASSWORD 'long-enough'");
       }
-      String url =
-          cluster.jdbcUrl() + "?longQuotients=true&dialect=postgresql&password=long-enough&user=";
+      String url = cluster.jdbcUrl() + "?password=long-enough&user=";
       try (TypedSession boss = TypedSession.open(url + "boss")) {
         boss.run("CREATE USER clerk PASSWORD 'long-enough'");
         boss.run("GRANT SELECT, INSERT ON item TO clerk");

@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Definitions, parameters and results in the standard mode, through the driver. */
 @Tag("slow")
 final class StandardModeIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private TypedSession sql;
 

@@ -25,7 +25,7 @@ final class StatementFormsIT {
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
-    sql = TypedSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    sql = TypedSession.open(cluster.jdbcUrl());
     sql.run("CREATE TABLE item (id INT PRIMARY KEY, name TEXT, tags TEXT[])");
     sql.run("INSERT INTO item VALUES (1, 'pen'), (2, 'ink'), (3, 'pen')");
   }

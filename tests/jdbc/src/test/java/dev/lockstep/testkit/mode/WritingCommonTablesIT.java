@@ -22,8 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Common tables that change rows, beyond the answers that the SQL scripts compare. */
 @Tag("slow")
 final class WritingCommonTablesIT {
-  @RegisterExtension
-  static final LockstepExtension CLUSTER = LockstepExtension.threeNodes().inStandardMode();
+  @RegisterExtension static final LockstepExtension CLUSTER = LockstepExtension.threeNodes();
 
   private static final int JOBS = 60;
   private static final String CLAIM =
@@ -35,8 +34,7 @@ final class WritingCommonTablesIT {
       """;
 
   private static TypedSession open() throws SQLException {
-    String url = CLUSTER.jdbcUrl();
-    return TypedSession.open(url + (url.contains("?") ? "&" : "?") + "dialect=postgresql");
+    return TypedSession.open(CLUSTER.jdbcUrl());
   }
 
   private static TypedSession withJobs() throws SQLException {

@@ -109,24 +109,7 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
     return row;
   }
 
-  /** Converts a record to what {@link Reading#OBJECTS} would have read. */
-  Answer asObjects() {
-    return new Answer(
-        outcome,
-        columns.stream()
-            .map(each ->
-                new Column(each.label, Values.typeName(each.type.split("/", -1)[0]), each.classes))
-            .toList(),
-        rows.stream()
-            .map(row ->
-                IntStream.range(0, row.size())
-                    .mapToObj(i -> Values.asObject(columns.get(i).type, row.get(i)))
-                    .toList())
-            .toList(),
-        message);
-  }
-
-  Answer inOrderOf(Case asked) {
+  private Answer inOrderOf(Case asked) {
     if (!asked.prefix().equals("unordered")) {
       return this;
     }
@@ -196,13 +179,6 @@ record Answer(String outcome, List<Column> columns, List<List<String>> rows, Str
           "values " + (i + 1), rows.stream().map(row -> row.get(column)).collect(joining(BAR)));
     }
     return facts;
-  }
-
-  /** Returns the Java classes of each column's values, or a dash if all are NULL. */
-  String classes() {
-    return columns.stream()
-        .map(column -> column.classes().isEmpty() ? "-" : String.join("/", column.classes()))
-        .collect(joining(" "));
   }
 
   @Override

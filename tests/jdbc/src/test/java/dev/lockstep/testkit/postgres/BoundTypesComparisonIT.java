@@ -71,9 +71,7 @@ final class BoundTypesComparisonIT {
     try (PostgresServer server = PostgresServer.start(data);
         LocalCluster node = LocalCluster.start(directory, 1);
         Connection postgres = server.connect();
-        Connection lockstep =
-            DriverManager.getConnection(
-                node.jdbcUrl() + "?" + ScriptNode.WITH_DIALECT + ScriptNode.PATIENCE)) {
+        Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + ScriptNode.PATIENCE)) {
       // In its binary format, pgjdbc gives arrays and bytes other strings.
       postgres.unwrap(PGConnection.class).setPrepareThreshold(0);
       for (Connection connection : List.of(postgres, lockstep)) {

@@ -65,7 +65,7 @@ final class FoldedBodiesIT {
   void answersAreThoseOfPostgres(@TempDir Path data, @TempDir Path directory) throws Exception {
     try (PostgresServer server = PostgresServer.start(data);
         LocalCluster node = LocalCluster.start(directory, 1);
-        Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+        Connection lockstep = DriverManager.getConnection(node.jdbcUrl());
         Connection postgres = server.connect()) {
       define(postgres);
       define(lockstep);

@@ -99,7 +99,7 @@ final class FunctionComparisonIT {
     try (PostgresServer server = PostgresServer.start(data);
         LocalCluster node = LocalCluster.start(directory, 1);
         Connection postgres = server.connect();
-        Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard")) {
+        Connection lockstep = DriverManager.getConnection(node.jdbcUrl())) {
       run(postgres, "SET TIME ZONE 'UTC'");
       for (Connection connection : List.of(postgres, lockstep)) {
         run(connection, "CREATE TABLE item (" + COLUMNS + "); " + ROWS);

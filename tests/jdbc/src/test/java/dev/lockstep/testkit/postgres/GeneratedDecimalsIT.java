@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Dlockstep.decimals.url=URL}, the same assertions run against that database, such as PostgreSQL.
  */
 final class GeneratedDecimalsIT {
-  @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().withPostgres15Dialect();
+  @RegisterExtension static final LockstepExtension NODE = LockstepExtension.oneNode();
 
   private static final int ROWS = 100;
   private static final Map<String, IntPredicate> COMPARISONS =

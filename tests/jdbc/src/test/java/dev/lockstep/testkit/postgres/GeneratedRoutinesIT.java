@@ -32,7 +32,7 @@ final class GeneratedRoutinesIT {
   void answersAreThoseOfPostgres(@TempDir Path data, @TempDir Path directory) throws Exception {
     try (PostgresServer server = PostgresServer.start(data);
         LocalCluster node = LocalCluster.start(directory, 1);
-        Connection lockstep = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+        Connection lockstep = DriverManager.getConnection(node.jdbcUrl());
         Connection postgres = server.connect()) {
       define(RoutineGenerator.SCHEMA, postgres, lockstep);
       for (long seed = SEED; seed < SEED + CASES; seed++) {

@@ -30,7 +30,7 @@ final class HintsAndInformationIT {
   @BeforeEach
   void start() throws Exception {
     node = LocalCluster.start(directory, 1);
-    connection = DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+    connection = DriverManager.getConnection(node.jdbcUrl());
     statement = connection.createStatement();
     statement.execute("CREATE TABLE item (name TEXT)");
   }

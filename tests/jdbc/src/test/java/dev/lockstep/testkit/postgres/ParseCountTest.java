@@ -21,11 +21,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -89,12 +86,8 @@ final class ParseCountTest {
   private final List<String> faults = new ArrayList<>();
   private int parsedOnce;
 
-  /** This one test translates all scripts, so a busy machine needs more than the usual limit. */
   @Test
-  @Tag("slow")
-  @Tag("release")
-  @Timeout(value = 45, unit = TimeUnit.MINUTES)
-  void statementIsParsedOnceInBothDialects(@TempDir Path directory) throws Exception {
+  void statementIsParsedOnce(@TempDir Path directory) throws Exception {
     for (Script script : Script.all()) {
       Path file = directory.resolve(script.name());
       try (SqliteWriter writer = SqliteWriter.open(file)) {

@@ -66,8 +66,7 @@ final class PgjdbcValuesIT {
 
   private static void compare(Program program) throws SQLException {
     List<String> expected = run(server.jdbcUrl(), program);
-    List<String> actual =
-        run(cluster.jdbcUrl() + "?" + ScriptNode.WITH_DIALECT + ScriptNode.PATIENCE, program);
+    List<String> actual = run(cluster.jdbcUrl() + ScriptNode.PATIENCE, program);
     assertThat(
             IntStream.range(0, Math.min(expected.size(), actual.size()))
                 .filter(i -> !actual.get(i).equals(expected.get(i)))

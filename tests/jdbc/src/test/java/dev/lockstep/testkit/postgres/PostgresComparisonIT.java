@@ -46,7 +46,7 @@ final class PostgresComparisonIT {
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+    return DriverManager.getConnection(node.jdbcUrl());
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks the records of each {@link Script} against PostgreSQL. {@code -Drenew=true} writes them.
  */
 @Tag("slow")
+@Tag("release")
 @ExtendWith(InUtc.class)
 final class PostgresRecordsIT {
   private static PostgresServer server;

@@ -5,22 +5,33 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Where the answers under {@code dialect=postgresql} differ from pgjdbc's. Each paragraph of the
- * file is a kind of difference that the manual names.
+ * Where the answers differ from pgjdbc's. Each paragraph of the file is a kind of difference that
+ * the manual names.
  *
  * @param listed the {@link Answer#facts} that differ, by a case's title
  */
 record PublishedDifferences(Map<String, Map<String, String>> listed) {
-  static final Path FILE = Script.FILES.resolve("differences/dialect.txt");
+  static final Path FILE = Script.FILES.resolve("differences.txt");
 
   static PublishedDifferences read() throws IOException {
-    return new PublishedDifferences(KnownDifferences.parse(Files.readAllLines(FILE)));
+    Map<String, Map<String, String>> cases = new LinkedHashMap<>();
+    Map<String, String> facts = new LinkedHashMap<>();
+    for (String line : Files.readAllLines(FILE)) {
+      if (line.startsWith("  ")) {
+        String[] fact = line.substring(2).split(": ", 2);
+        facts.put(fact[0], fact[1]);
+      } else if (!line.isEmpty() && !line.startsWith("--")) {
+        facts = cases.computeIfAbsent(line, _ -> new LinkedHashMap<>());
+      }
+    }
+    return new PublishedDifferences(cases);
   }
 
   /** Returns the headings of the paragraphs. */
@@ -56,7 +67,7 @@ record PublishedDifferences(Map<String, Map<String, String>> listed) {
                     zone, right, isWrong ? "; WRONG " + answer.message().replace('\n', ' ') : ""));
       }
     }
-    if (asked.prefix().equals("warns") && !asked.isPlain() && answer.message().isEmpty()) {
+    if (asked.prefix().equals("warns") && answer.message().isEmpty()) {
       lines.add("-- WRONG: no warning");
     } else if (asked.prefix().equals("quiet") && !answer.message().isEmpty()) {
       lines.add("-- WRONG: " + answer.message());

@@ -35,9 +35,6 @@ import java.util.stream.Stream;
  *   <li>{@code quiet:} Lockstep gives no warning
  *   <li>{@code unordered:} the rows are sorted before they are compared
  * </ul>
- *
- * <p>After the word {@code plain}, a refusal or warning holds only without {@code
- * dialect=postgresql}. With the dialect, such a refused statement is skipped.
  */
 record Script(String name, List<String> lines) {
   static final Path FILES = Path.of("src/test/resources/postgres");
@@ -45,32 +42,25 @@ record Script(String name, List<String> lines) {
   private static final String PARAMETER = "? ";
   private static final int TITLE_CHARACTERS_MAX = 72;
   private static final Pattern PREFIX =
-      Pattern.compile("(?:plain )?(?:(fails|refused) (\\w{5})|(warns|quiet|unordered)):\\s+");
+      Pattern.compile("(?:(fails|refused) (\\w{5})|(warns|quiet|unordered)):\\s+");
 
   /**
    * One statement of a script.
    *
-   * @param title names the case in the {@link KnownDifferences}
+   * @param title names the case in the {@link PublishedDifferences}
    * @param end the index of the line after the statement and its parameters
    * @param prefix the kind of the prefix, such as {@code fails}, or empty
-   * @param isPlain whether the prefix holds only without the dialect
    * @param records the answer in UTC, and those in other zones that differ from it
    */
   record Case(
       String title,
       int end,
       String prefix,
-      boolean isPlain,
       String sql,
       List<BoundValue> parameters,
       Map<Zone, Answer> records) {
     Answer recordIn(Zone zone) {
       return records.getOrDefault(zone, records.get(Zone.UTC));
-    }
-
-    /** Returns what {@link Reading#OBJECTS} must read in UTC without the dialect. */
-    Answer expected() {
-      return recordIn(Zone.UTC).asObjects().inOrderOf(this);
     }
   }
 
@@ -80,8 +70,8 @@ record Script(String name, List<String> lines) {
     return names == null ? all() : read(List.of(names.split(",", -1)));
   }
 
-  /** Whether the script creates schemas, which only some connections can. */
-  boolean needsRealSchemas() {
+  /** Whether the script creates schemas of its own. */
+  boolean isAboutSchemas() {
     return name().startsWith("schemas");
   }
 
@@ -138,19 +128,11 @@ record Script(String name, List<String> lines) {
               occurrence == 1 ? title : title + " #" + occurrence,
               end,
               hasPrefix ? prefix.group(state == null ? 3 : 1) : "",
-              hasPrefix && text.startsWith("plain "),
               sql,
               parameters.stream().map(BoundValue::parse).toList(),
               state == null ? records : Map.of(Zone.UTC, Answer.failure(state, ""))));
     }
     return cases;
-  }
-
-  /** Returns the cases without those that are refused only without a dialect. */
-  List<Case> casesWithDialect() {
-    return cases().stream()
-        .filter(each -> !(each.isPlain() && each.prefix().equals("refused")))
-        .toList();
   }
 
   /** Returns the lines from an index on that have a given start, without that start. */

@@ -7,22 +7,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.function.BiConsumer;
 
-/** One node, which gives each script an empty database in the standard mode. */
+/** One node, which gives each script an empty database. */
 final class ScriptNode implements AutoCloseable {
-  static final String WITH_DIALECT = "dialect=postgresql&longQuotients=true";
-  static final String WITHOUT_DIALECT = "sqlMode=standard";
-  private static final int DATABASES_AHEAD = 3;
-  static final String PATIENCE = "&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+
+  static final String PATIENCE = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
 
   private final LocalCluster cluster;
-
-  /** A new database needs a second or two to agree on its format, so some are made ahead. */
-  private final Deque<String> urls = new ArrayDeque<>();
 
   private int created;
 
@@ -35,25 +27,24 @@ final class ScriptNode implements AutoCloseable {
     void use(Connection connection) throws SQLException;
   }
 
-  void run(Script script, String property, BiConsumer<Case, Answer> answers) throws SQLException {
-    Reading reading = property.startsWith(WITH_DIALECT) ? Reading.EXACT : Reading.OBJECTS;
-    List<Case> cases = reading == Reading.EXACT ? script.casesWithDialect() : script.cases();
+  void run(Script script, BiConsumer<Case, Answer> answers) throws SQLException {
     withEmptyDatabase(
-        property + (script.needsRealSchemas() ? "&realSchemas=true" : ""),
+        "",
         connection ->
-            cases.forEach(each -> answers.accept(each, Answer.of(connection, each, reading))));
+            script
+                .cases()
+                .forEach(each -> answers.accept(each, Answer.of(connection, each, Reading.EXACT))));
   }
 
-  void withEmptyDatabase(String property, Client client) throws SQLException {
-    String options = "?" + property + PATIENCE;
-    while (urls.size() <= DATABASES_AHEAD) {
-      urls.add(cluster.createDatabase("script" + ++created));
-    }
-    String url = urls.remove();
-    String database = "script" + (created - urls.size());
-    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + options);
+  /**
+   * Runs a client whose URL ends with some further properties, such as {@code &autosave=always}.
+   */
+  void withEmptyDatabase(String properties, Client client) throws SQLException {
+    String database = "script" + ++created;
+    String url = cluster.createDatabase(database);
+    try (Connection first = DriverManager.getConnection(cluster.jdbcUrl() + PATIENCE);
         Statement administration = first.createStatement()) {
-      try (Connection connection = DriverManager.getConnection(url + options)) {
+      try (Connection connection = DriverManager.getConnection(url + PATIENCE + properties)) {
         client.use(connection);
       }
       administration.execute("DROP DATABASE \"" + database + "\"");

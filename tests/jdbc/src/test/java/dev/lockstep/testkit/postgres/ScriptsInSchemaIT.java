@@ -32,8 +32,7 @@ final class ScriptsInSchemaIT {
   /** This name is as long as {@code public}, and sorts next to it. */
   private static final String SCHEMA = "pvblic";
 
-  private static final String PROPERTIES =
-      ScriptNode.WITH_DIALECT + "&realSchemas=true&currentSchema=" + SCHEMA;
+  private static final String PROPERTIES = "&currentSchema=" + SCHEMA;
 
   private static final Pattern PUBLIC =
       Pattern.compile("(?<!TO |FROM )\\bpublic\\b|\\bpublic(?=\\.)");
@@ -67,7 +66,7 @@ final class ScriptsInSchemaIT {
   }
 
   static Stream<Script> scripts() throws IOException {
-    return Script.chosen().stream().filter(script -> !script.needsRealSchemas());
+    return Script.chosen().stream().filter(script -> !script.isAboutSchemas());
   }
 
   @ParameterizedTest
@@ -81,7 +80,7 @@ final class ScriptsInSchemaIT {
           try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE SCHEMA " + SCHEMA);
           }
-          for (Case asked : script.casesWithDialect()) {
+          for (Case asked : script.cases()) {
             boolean clashes =
                 asked.prefix().equals("refused") && CLASHES.matcher(asked.sql()).find();
             if (!clashes && !SKIPPED.matcher(asked.sql()).find()) {
@@ -100,7 +99,6 @@ final class ScriptsInSchemaIT {
         asked.title(),
         asked.end(),
         asked.prefix(),
-        asked.isPlain(),
         PUBLIC.matcher(asked.sql()).replaceAll(SCHEMA),
         asked.parameters(),
         asked.records());

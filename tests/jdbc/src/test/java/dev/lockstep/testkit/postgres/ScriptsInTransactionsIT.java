@@ -3,7 +3,6 @@ package dev.lockstep.testkit.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.postgres.Script.Case;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,7 +10,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,18 +19,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@link Script}s under {@code dialect=postgresql15}, which rewrites the writes of a
- * transaction. Each write gets a transaction of its own, and an advisory lock makes every second
- * commit a certified one. The answers must be the recorded ones.
+ * Runs the {@link Script}s at READ COMMITTED, which rewrites the writes of a transaction. Each
+ * write gets a transaction of its own, and an advisory lock makes every second commit a certified
+ * one. The answers must be the recorded ones.
  */
 @Tag("slow")
 @ExtendWith(InUtc.class)
 final class ScriptsInTransactionsIT {
   /** Some scripts go on after a refusal inside their own transaction. */
-  private static final String PROPERTIES = "dialect=postgresql15&autosave=always";
-
-  /** This script expects a search path without real schemas. */
-  private static final String FOR_OLDER_URLS = "hints";
+  private static final String PROPERTIES = "&autosave=always";
 
   private static final Pattern WRITES =
       Pattern.compile("(?i)^(INSERT|UPDATE|DELETE|MERGE|WITH|CALL|DO)\\b|\\bFOR (UPDATE|SHARE)\\b");
@@ -62,12 +57,8 @@ final class ScriptsInTransactionsIT {
     }
   }
 
-  static Stream<Script> scripts() throws IOException {
-    return Script.chosen().stream().filter(script -> !script.name().equals(FOR_OLDER_URLS));
-  }
-
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("scripts")
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.testkit.postgres.Script#chosen")
   void answersAreTheRecordedOnes(Script script) throws SQLException {
     node.withEmptyDatabase(PROPERTIES, connection -> run(script, connection));
 
@@ -77,7 +68,7 @@ final class ScriptsInTransactionsIT {
   private void run(Script script, Connection connection) throws SQLException {
     boolean isInOwnTransaction = false;
     int transactions = 0;
-    for (Case asked : script.casesWithDialect()) {
+    for (Case asked : script.cases()) {
       isInOwnTransaction |= has(asked, BEGINS);
       Answer answer =
           has(asked, WRITES) && !isInOwnTransaction && !has(asked, SKIPS_KEYS)

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each {@link Script} under {@code dialect=postgresql}. The answers must be pgjdbc's recorded
- * ones, apart from the {@link PublishedDifferences}. All that is unexpected goes to {@code
+ * Runs each {@link Script} with a plain URL. The answers must be pgjdbc's recorded ones, apart from
+ * the {@link PublishedDifferences}. All that is unexpected goes to {@code
  * target/sql-differences.txt}.
  *
  * <p>A script runs in the zones that change PostgreSQL's answers, or with {@code
@@ -53,23 +53,11 @@ final class SqlScriptsIT {
     boolean inAll = "all".equals(System.getProperty("lockstep.zones"));
     for (Zone zone : inAll ? List.of(Zone.values()) : script.zones()) {
       zone.enter();
-      for (String properties : propertiesFor(script)) {
-        node.run(
-            script,
-            properties,
-            (asked, answer) -> unexpected.addAll(known.unexpected(asked, zone, answer)));
-      }
+      node.run(script, (asked, answer) -> unexpected.addAll(known.unexpected(asked, zone, answer)));
     }
     REPORT.addAll(unexpected);
 
     assertThat(String.join("\n", unexpected)).as("unexpected answers").isEmpty();
-  }
-
-  /** A script about the catalog must hold for both forms of an OID. */
-  private static List<String> propertiesFor(Script script) {
-    return script.name().contains("pg-catalog")
-        ? List.of(ScriptNode.WITH_DIALECT, ScriptNode.WITH_DIALECT + "&numericOids=true")
-        : List.of(ScriptNode.WITH_DIALECT);
   }
 
   @Test

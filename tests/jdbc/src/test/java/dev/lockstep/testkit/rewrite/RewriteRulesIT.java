@@ -40,7 +40,7 @@ final class RewriteRulesIT {
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard");
+    return DriverManager.getConnection(cluster.jdbcUrl());
   }
 
   private static Connection begin() throws SQLException {
