@@ -12,9 +12,9 @@ import java.sql.SQLException;
 final class Comments {
   private static final String COMMENTS =
       """
-      SELECT d.objoid, a.attname, d.description FROM pg_description AS d
+      SELECT d.objoid::regclass::text, a.attname, d.description FROM pg_description AS d
       LEFT JOIN pg_attribute AS a ON a.attrelid = d.objoid AND a.attnum = d.objsubid
-      WHERE d.classoid = 'pg_class' ORDER BY d.objoid, d.objsubid\
+      WHERE d.classoid = 'pg_class'::regclass ORDER BY 1, d.objsubid\
       """;
 
   /** A comment. The column is null for that of the table or view itself. */

@@ -38,7 +38,7 @@ final class Indexes {
     this.report = report;
     constraints.addAll(
         snapshot.list(
-            "SELECT conrelid, conname FROM pg_constraint WHERE contype = 'u'",
+            "SELECT conrelid::regclass::text, conname FROM pg_constraint WHERE contype = 'u'",
             row -> QualifiedName.beside(schema.stored(row.getString(1)), row.getString(2))));
   }
 

@@ -27,7 +27,8 @@ import java.util.TreeSet;
  */
 final class Sequences {
   private static final String OWNERS =
-      "SELECT objid, refobjid, refobjsubid FROM pg_depend WHERE deptype IN ('a', 'i')";
+      "SELECT objid::regclass::text, refobjid::regclass::text, refobjsubid FROM pg_depend WHERE"
+          + " deptype IN ('a', 'i')";
 
   /**
    * A sequence, with PostgreSQL's name.

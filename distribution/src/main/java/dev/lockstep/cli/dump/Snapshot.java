@@ -37,6 +37,8 @@ final class Snapshot implements AutoCloseable {
     properties.putAll(login);
     properties.setProperty("isolation", "serializable");
     properties.setProperty("readOnly", "true");
+    // The dump goes on after a view that cannot be read.
+    properties.setProperty("autosave", "always");
     properties.setProperty("transactionTimeout", "1440m");
     properties.setProperty("options", "-c TimeZone=UTC");
     Connection connection = DriverManager.getConnection(url, properties);

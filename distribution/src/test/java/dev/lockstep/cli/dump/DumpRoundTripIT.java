@@ -86,7 +86,7 @@ final class DumpRoundTripIT {
     execute(original, "CREATE TABLE bill (code CHAR(5) COLLATE RTRIM, note TEXT COLLATE RTRIM)");
 
     assertThat(succeeded("dump", original, directory.resolve("padded.sql").toString()))
-        .contains("COLLATE RTRIM of bill.note")
+        .contains("COLLATE rtrim of bill.note")
         .doesNotContain("bill.code");
   }
 
@@ -181,7 +181,7 @@ final class DumpRoundTripIT {
             "Left out:",
             "the changes in feed changes",
             "Only Lockstep loads:",
-            "COLLATE NOCASE of album.title",
+            "COLLATE nocase of album.title",
             "feed changes",
             "trigger paired",
             "view latest, which uses changes",

@@ -19,7 +19,7 @@ INSERT INTO titles_search (titles_search) VALUES ('rebuild');
 CREATE TRIGGER paired AFTER INSERT ON album BEGIN
   INSERT INTO pair VALUES (new.title, 1);
 END;
-CREATE FEED changes ON Album KEEP 2 DAYS;
+CREATE FEED changes ON album KEEP 2 DAYS;
 CREATE VIEW latest AS SELECT max(position) AS position FROM changes;
 CREATE SEQUENCE countdown START WITH 5 INCREMENT BY -1;
 CREATE TABLE page (code TEXT PRIMARY KEY);

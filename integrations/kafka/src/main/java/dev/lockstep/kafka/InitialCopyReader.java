@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -107,6 +108,9 @@ final class InitialCopyReader implements RecordReader {
     int index =
         columnNumbers.containsKey(column) ? columnNumbers.get(column) : rows.findColumn(column);
     T value = rows.getObject(index, type);
+    if (standardMode && rows.getMetaData().getColumnTypeName(index).equals("_timestamptz")) {
+      value = type.cast(withoutOffsets(value));
+    }
     if (value instanceof String text) {
       pageLength += text.length();
       if (standardMode && text.endsWith(" ") && isPadded(index)) {
@@ -121,6 +125,14 @@ final class InitialCopyReader implements RecordReader {
       pageLength += blob.length;
     }
     return value;
+  }
+
+  /** The feed carries the instants of an array in UTC without an offset, and so must the copy. */
+  private static Object withoutOffsets(Object array) {
+    if (array instanceof String[] elements) {
+      return Arrays.stream(elements).map(InitialCopyReader::withoutOffsets).toArray(String[]::new);
+    }
+    return array instanceof String text ? text.replace("+00", "") : array;
   }
 
   private boolean isPadded(int index) throws SQLException {

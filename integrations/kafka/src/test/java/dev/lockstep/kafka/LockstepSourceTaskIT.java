@@ -210,7 +210,8 @@ final class LockstepSourceTaskIT {
   void manualRebuildTruncatesNoSinkUnlessAsked(
       String format, String skipped, String truncation, String copy) throws Exception {
     settings.putAll(Map.of("record.format", format, "skipped.operations", skipped));
-    createTable("id INT PRIMARY KEY");
+    // A key without a name would get one before the renaming, which is a further notice.
+    createTable("id INT CONSTRAINT pk PRIMARY KEY");
     execute("INSERT INTO T VALUES (1)");
     startAndRead(null, 2);
     execute("ALTER TABLE T RENAME TO U; ALTER TABLE U RENAME TO T");
