@@ -1,9 +1,5 @@
 package dev.lockstep.server;
 
-import static org.awaitility.Awaitility.await;
-
-import dev.lockstep.protocol.AdminRequest;
-import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -29,7 +25,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,23 +49,11 @@ public final class ProtocolClient implements AutoCloseable {
     in = new DataInputStream(socket.getInputStream());
   }
 
-  /** Connects and says Hello. If the node leads, waits until it has founded the database. */
+  /** Connects and says Hello. */
   public static ProtocolClient connect(int port, String database) throws IOException {
     ProtocolClient client = new ProtocolClient(port);
-    ServerMessage.Welcome welcome = client.hello(database);
-    if (!welcome.standardMode() && welcome.nodeId().equals(welcome.topology().leader())) {
-      await()
-          .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
-          .pollDelay(Duration.ZERO)
-          .pollInSameThread()
-          .until(client::isFounded);
-    }
+    client.hello(database);
     return client;
-  }
-
-  private boolean isFounded() throws IOException {
-    return !(ask(new AdminRequest.GetStatus()) instanceof AdminResponse.StatusReport status
-        && "0".equals(status.values().get("applied.index")));
   }
 
   public ServerMessage.Welcome hello(String database) throws IOException {

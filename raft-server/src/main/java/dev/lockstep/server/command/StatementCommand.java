@@ -173,15 +173,8 @@ public record StatementCommand(
 
   /**
    * Returns this write, to be refused unless a table still has this digest of its key or
-   * definition. Returns it unchanged if it already has a digest, which then covers the key, or if
-   * the cluster's format has no such check.
+   * definition. Returns it unchanged if it already has a digest, which then covers the key.
    */
-  public StatementCommand withTableDigest(int digest, int agreedFormat) {
-    return digest != 0 && schemaDigest == 0 && agreedFormat >= FirstFormat.STANDARD_MODE
-        ? withSchemaDigest(digest)
-        : this;
-  }
-
   public StatementCommand withTableDigest(int digest) {
     return digest != 0 && schemaDigest == 0 ? withSchemaDigest(digest) : this;
   }

@@ -41,7 +41,7 @@ final class HostedDatabasesIT {
     List<NodeConfig> configs = TestNodes.configs(data, 2);
     try (LockstepNode one = start(configs.get(0));
         LockstepNode two = start(configs.get(1))) {
-      HostedDatabase founded = one.databases().found("billing", "id1", STANDARD);
+      HostedDatabase founded = found(one, "billing", "id1", STANDARD);
       fill(one, "billing", 7);
       HostedDatabase joined = two.databases().join("billing", "id1", founded.members().all());
 
@@ -63,7 +63,7 @@ final class HostedDatabasesIT {
     NodeConfig config = configs.get(1);
     try (LockstepNode founder = start(configs.get(0));
         LockstepNode node = start(config)) {
-      HostedDatabase founded = founder.databases().found("billing", "id1", SQLITE);
+      HostedDatabase founded = found(founder, "billing", "id1", SQLITE);
       fill(founder, "billing", 1);
       founded.latest().log().close();
       node.databases().join("billing", "id1", founded.members().all());
@@ -78,7 +78,7 @@ final class HostedDatabasesIT {
   void nameReturnsOnlyAfterItsCopyIsDeleted() throws Exception {
     try (LockstepNode node = start(TestNodes.single(data))) {
       Databases databases = node.databases();
-      HostedDatabase old = databases.found("billing", "id1", SQLITE);
+      HostedDatabase old = found(node, "billing", "id1", SQLITE);
       fill(node, "billing", 1);
       assertThat(databases.found("billing", "id1", SQLITE)).isSameAs(old);
       assertThatThrownBy(() -> databases.found("billing", "id2", SQLITE))
@@ -101,7 +101,7 @@ final class HostedDatabasesIT {
     NodeConfig config = TestNodes.single(data);
     Path copy;
     try (LockstepNode node = start(config)) {
-      copy = node.databases().found("billing", "id1", SQLITE).config().dataDirectory();
+      copy = found(node, "billing", "id1", SQLITE).config().dataDirectory();
     }
     assertThat(DatabaseDirectories.isAdmitted(copy)).isFalse();
 
@@ -115,8 +115,8 @@ final class HostedDatabasesIT {
     NodeConfig config = TestNodes.single(data);
     Path damaged;
     try (LockstepNode node = start(config)) {
-      damaged = node.databases().found("broken", "id1", SQLITE).latest().replica().currentFile();
-      node.databases().found("billing", "id2", SQLITE);
+      damaged = found(node, "broken", "id1", SQLITE).latest().replica().currentFile();
+      found(node, "billing", "id2", SQLITE);
       fill(node, "billing", 3);
     }
     Files.writeString(damaged, "no database".repeat(1_000));
@@ -142,7 +142,7 @@ final class HostedDatabasesIT {
     try (LockstepNode node = start(config);
         LockstepNode other = start(configs.get(1))) {
       await().atMost(PATIENCE).until(() -> other.health(1_000).ready());
-      node.databases().found("billing", "id1", SQLITE);
+      found(node, "billing", "id1", SQLITE);
       fill(node, "billing", 1);
     }
     new RebuildMark(config.dataDirectory().resolve("shop/rebuild")).write("it is damaged");
@@ -157,7 +157,7 @@ final class HostedDatabasesIT {
   @Test
   void nodeIsReadyWhileAnyDatabaseServes() throws Exception {
     try (LockstepNode node = start(TestNodes.single(data))) {
-      HostedDatabase billing = node.databases().found("billing", "id1", SQLITE);
+      HostedDatabase billing = found(node, "billing", "id1", SQLITE);
       fill(node, "billing", 1);
 
       node.databases().first().latest().replica().suspend("a test");
@@ -172,7 +172,7 @@ final class HostedDatabasesIT {
   @Test
   void firstDatabaseWithoutAnyEntryOpensNoOther() throws Exception {
     try (LockstepNode node = start(TestNodes.configs(data, 2).get(0))) {
-      HostedDatabase billing = node.databases().found("billing", "id1", SQLITE);
+      HostedDatabase billing = found(node, "billing", "id1", SQLITE);
 
       assertThat(billing.latest().served().loginRequired()).isTrue();
     }
@@ -182,7 +182,7 @@ final class HostedDatabasesIT {
   void replayedFirstDatabaseAdmitsClientsThoughItsLogEndsWithAnElection() throws Exception {
     NodeConfig config = TestNodes.configs(data, 1).get(0);
     try (LockstepNode node = start(config)) {
-      node.databases().found("billing", "id1", SQLITE);
+      found(node, "billing", "id1", SQLITE);
       fill(node, "billing", 4);
       // Another port would be written to the log at each start.
       assertThat(node.clientPort()).isEqualTo(config.self().clientPort());
@@ -195,6 +195,13 @@ final class HostedDatabasesIT {
     try (LockstepNode node = start(config)) {
       assertValue(node, "billing", 4);
     }
+  }
+
+  /** As in a cluster, where a database is created through the first one. */
+  private static HostedDatabase found(
+      LockstepNode node, String name, String id, EmptyDatabase content) throws IOException {
+    await().atMost(PATIENCE).until(() -> node.databases().first().latest().replica().isFounded());
+    return node.databases().found(name, id, content);
   }
 
   private static LockstepNode start(NodeConfig config) throws NodeStartException {

@@ -269,7 +269,7 @@ final class HostileClientIT {
 
       assertThat(failure.message())
           .isEqualTo(
-              "this node speaks versions 1 to 6 of the protocol, the client 900 to 999: upgrade the"
+              "this node speaks versions 6 to 7 of the protocol, the client 900 to 999: upgrade the"
                   + " nodes, or use an older driver");
       assertThat(client.isAtEnd()).isTrue();
     }

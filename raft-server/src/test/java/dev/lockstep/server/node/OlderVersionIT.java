@@ -20,7 +20,7 @@ final class OlderVersionIT {
   @Test
   void leaderDoesNotTakeItInAndSaysWhy() throws Exception {
     List<NodeConfig> configs = TestNodes.configs(directory, 2);
-    NodeConfig older = configs.get(1).withFormatMax(1);
+    NodeConfig older = configs.get(1).withFormatMax(6);
     Origin founder = Origin.founder();
     NodeConfig first =
         new NodeConfig(
@@ -47,7 +47,7 @@ final class OlderVersionIT {
                 assertThat(refused.status().values().get("members.trouble"))
                     .contains("n2 runs Lockstep ")
                     .contains(
-                        ", which reads up to format 1, and the cluster has agreed on format 6:"
+                        ", which reads up to format 6, and the cluster has agreed on format 7:"
                             + " start it with the version of the other nodes"));
       }
       assertThat(leader.status().values().get("format.waitsFor")).isEmpty();

@@ -6,7 +6,6 @@ import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
 import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
-import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -203,11 +202,6 @@ public final class Admission {
       throws IOException {
     AdminClient.Opened opened = AdminClient.open(login, leaderIn(known), "", REMOVAL_MILLIS);
     try (AdminClient client = opened.client()) {
-      if (opened.welcome().version() < History.VERSION) {
-        throw new IOException(
-            "the leader runs an older version; if the data is lost: lockstep member remove "
-                + self.id());
-      }
       client.ask(
           ServerMessage.Done.class,
           new ChangeMember(known.clusterId(), Change.REPLACE, former, running));

@@ -113,9 +113,7 @@ public final class Claims {
               WaitingPort.greeting(config.cluster(), config.self(), member.id()));
       try (AdminClient client = opened.client()) {
         ServerMessage.Welcome there = opened.welcome();
-        if (there.version() >= History.VERSION
-            && there.nodeId().equals(member.id())
-            && there.topology().leader().equals(member.id())) {
+        if (there.nodeId().equals(member.id()) && there.topology().leader().equals(member.id())) {
           client.ask(
               ServerMessage.Done.class,
               new ChangeMember("", Change.CLAIM, members.own(ClusterMember.Role.VOTER), false));
