@@ -15,9 +15,12 @@ import java.time.ZoneOffset;
  */
 final class TimestampGuard {
   private static final String TIMESTAMP_COLUMNS =
-      "SELECT 1 FROM sqlite_schema t, pragma_table_xinfo(t.name) c"
-          + " WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'"
-          + " AND (upper(c.type) GLOB '*TIMESTAMP*' OR upper(c.type) GLOB '*DATETIME*') LIMIT 1";
+      """
+      SELECT 1 FROM sqlite_schema AS t, pragma_table_xinfo(t.name, 'main') AS c
+      WHERE t.type = 'table' AND t.rootpage > 0 AND t.name NOT GLOB 'sqlite_*'
+        AND upper(c.type) ~ 'TIMESTAMP|DATETIME|TSRANGE|TSTZRANGE'
+      LIMIT 1
+      """;
 
   private TimestampGuard() {}
 

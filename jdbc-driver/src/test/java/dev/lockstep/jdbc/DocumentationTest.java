@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 
 final class DocumentationTest {
   private static final Path DRIVER = Path.of("../docs/reference/JDBC.md");
-  private static final Path WITHOUT_DIALECT = Path.of("../docs/appendix/WITHOUT-DIALECT.md");
+  private static final Path SQLITE_MODE = Path.of("../docs/appendix/SQLITE-MODE.md");
 
   @Test
   void docsListEveryPropertyOnceWithItsDefaultInTheOrderOfTheTable() throws IOException {
     List<String> all = ConnectionProperty.ALL.stream().map(DocumentationTest::withDefault).toList();
     List<String> main = properties(DRIVER);
-    List<String> further = properties(WITHOUT_DIALECT);
+    List<String> further = properties(SQLITE_MODE);
 
     assertThat(all).containsSubsequence(main).containsSubsequence(further);
     assertThat(Stream.concat(main.stream(), further.stream()))
@@ -32,7 +32,7 @@ final class DocumentationTest {
   @Test
   void docsListEveryDeclaredTypeWithWhatItIs() throws IOException {
     List<String> documented = new ArrayList<>();
-    for (String line : tableRows(WITHOUT_DIALECT, "| declared |")) {
+    for (String line : tableRows(SQLITE_MODE, "| declared |")) {
       String[] cells = line.split("\\|", -1);
       for (String name : cells[1].strip().replace("`", "").split(", ", -1)) {
         DeclaredType type = DeclaredType.of(name);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.jdbc.fake.Reaction;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import java.sql.Connection;
@@ -126,7 +127,7 @@ final class HistoriesIT {
     cluster.greetWith(
         0,
         new Welcome(
-            History.VERSION,
+            Frame.VERSION,
             cluster.node(0).id(),
             label,
             "0",

@@ -191,25 +191,6 @@ final class LargeBatchIT {
   }
 
   @Test
-  void aNodeOfProtocolVersionOneIsSentNoMoreThanItReads() throws SQLException {
-    cluster.speak(1);
-    try (Connection older = DriverManager.getConnection(connection.getMetaData().getURL());
-        PreparedStatement insert = older.prepareStatement("INSERT ?")) {
-      int before = requests();
-      insert.setBytes(1, new byte[17 << 20]);
-      SQLException e = catchThrowableOfType(SQLException.class, insert::executeUpdate);
-      assertThat(e.getSQLState()).isEqualTo("54000");
-      assertThat(e.getMessage()).contains("upgrade");
-      assertThat(requests()).isEqualTo(before);
-
-      insert.setBytes(1, new byte[9 << 20]);
-      insert.addBatch();
-      insert.addBatch();
-      assertThat(insert.executeBatch()).containsExactly(1, 1);
-    }
-  }
-
-  @Test
   void aBatchIsHalvedWhenItIsTooLargeForTheLogAndForNoOtherReason() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       cluster.next(Execute.class, ENTRY_TOO_LARGE);

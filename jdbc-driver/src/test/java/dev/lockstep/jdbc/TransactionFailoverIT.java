@@ -10,6 +10,7 @@ import dev.lockstep.protocol.BoundType;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.SessionRequest.OpenSession;
 import dev.lockstep.protocol.SessionRequest.Outcome;
 import dev.lockstep.protocol.TransactionParameters;
@@ -27,6 +28,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -106,22 +108,18 @@ final class TransactionFailoverIT {
   // ---- before the commit
 
   @Test
-  void aStepIsReplayedWithTypesOnlyIfItsNodeHadThem() throws SQLException {
-    cluster.speak(BoundType.VERSION - 1);
-    try (Connection connection = inTransaction("?dialect=postgresql&sqlMode=any");
+  void aStepIsReplayedWithItsTypes() throws SQLException {
+    cluster.serveStandardMode(Map.of(Welcome.TIMESTAMPS, "local"));
+    try (Connection connection = inTransaction("");
         PreparedStatement insert = connection.prepareStatement("INSERT ?")) {
       insert.setInt(1, 1);
       insert.executeUpdate();
-      cluster.speak(BoundType.VERSION);
       killLeader(0, 1);
       insert.executeUpdate();
-      killLeader(1, 2);
-      insert.executeUpdate();
 
-      List<Resume> resumes = cluster.received(Resume.class);
-      assertThat(resumes.get(resumes.size() - 1).steps())
+      assertThat(cluster.received(Resume.class).get(0).steps())
           .extracting(step -> step.calls().get(0).types())
-          .containsExactly(List.of(), List.of(BoundType.INTEGER));
+          .containsExactly(List.of(BoundType.INTEGER));
     }
   }
 

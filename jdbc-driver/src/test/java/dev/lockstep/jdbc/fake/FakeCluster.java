@@ -73,6 +73,10 @@ public final class FakeCluster implements AutoCloseable {
   private final Map<FakeNode, ServerMessage> greetings = new HashMap<>();
   private FakeNode leader;
   private int version = Frame.VERSION;
+
+  /** The settings of a database of PostgreSQL's kind; null for SQLite's kind. */
+  private Map<String, String> settings;
+
   private long clock = 1_000;
   private long term = 1;
   private long lastCursor;
@@ -116,6 +120,11 @@ public final class FakeCluster implements AutoCloseable {
   /** Passes each request, in order, to a function that returns the reaction, or null for none. */
   public synchronized void intercept(Function<ClientMessage, Reaction> function) {
     interceptor = function;
+  }
+
+  /** Gives the database PostgreSQL's kind, and these settings. */
+  public synchronized void serveStandardMode(Map<String, String> ofDatabase) {
+    settings = ofDatabase;
   }
 
   /** Sets the newest protocol version that the nodes speak. */
@@ -200,7 +209,11 @@ public final class FakeCluster implements AutoCloseable {
         "3.54.1",
         client.number(),
         client.cancelKey(),
-        topology());
+        topology(),
+        "",
+        settings != null,
+        null,
+        settings == null ? Map.of() : settings);
   }
 
   void receive(FakeNode.Client client, int requestId, ClientMessage message) {

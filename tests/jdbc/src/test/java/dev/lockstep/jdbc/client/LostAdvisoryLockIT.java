@@ -18,8 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A connection does not outlive its advisory locks. It is in this package to shorten the lease. */
 @Tag("slow")
 final class LostAdvisoryLockIT {
-  @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension NODE = LockstepExtension.oneNode();
 
   private static final long PERIOD_MILLIS = 5;
   private static final String TRY = "SELECT pg_try_advisory_lock(7)";

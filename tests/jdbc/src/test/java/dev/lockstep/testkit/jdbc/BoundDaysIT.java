@@ -3,7 +3,6 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -60,8 +59,7 @@ final class BoundDaysIT {
   }
 
   @RegisterExtension
-  static final LockstepExtension NODE =
-      LockstepExtension.oneNode().keepingData().withSchema(TestedMode.STANDARD::applyTo);
+  static final LockstepExtension NODE = LockstepExtension.oneNode().keepingData();
 
   private Connection connection;
 
@@ -139,12 +137,12 @@ final class BoundDaysIT {
   }
 
   @Test
-  void castThatMeetsNoDateKeepsTheInstant() throws SQLException {
+  void castThatMeetsNoDateKeepsTheLocalTimeOrTheInstant() throws SQLException {
     Timestamp moment = enter("Europe/Berlin", "00:30:00");
     Binding binding = each -> each.setTimestamp(1, moment);
 
     assertThat(first("UPDATE person SET met = ?::timestamp RETURNING met::text", binding))
-        .isEqualTo("1990-05-16 22:30:00");
+        .isEqualTo("1990-05-17 00:30:00");
     assertThat(first("SELECT (?::timestamptz AT TIME ZONE 'UTC')::date", binding))
         .isEqualTo("1990-05-16");
   }
@@ -169,7 +167,7 @@ final class BoundDaysIT {
     assertThat(
             first(
                 "SELECT count(*) FROM person WHERE born = '1990-05-17' AND seen = '1990-05-16"
-                    + " 22:30Z' AND met = '1990-05-16 22:30'",
+                    + " 22:30Z' AND met = '1990-05-17 00:30'",
                 each -> {}))
         .isEqualTo("100");
   }
@@ -192,33 +190,30 @@ final class BoundDaysIT {
   }
 
   @Test
-  void calendarThatShiftsAnInstantWarns() throws SQLException {
+  void calendarShiftsOnlyATimestampWithoutZone() throws SQLException {
     Timestamp noon = Timestamp.from(Instant.parse("2026-01-15T12:00:00Z"));
     Calendar berlin = Calendar.getInstance(TimeZone.getTimeZone("Europe/Berlin"));
     try (PreparedStatement update =
         connection.prepareStatement("UPDATE person SET met = ?, seen = ?")) {
       update.setTimestamp(1, noon, berlin);
-      update.setTimestamp(2, noon, Calendar.getInstance(TimeZone.getTimeZone("UTC")));
-      update.executeUpdate();
-      assertThat((Object) update.getWarnings()).isNull();
-
       update.setTimestamp(2, noon, berlin);
       update.executeUpdate();
-      assertThat(update.getWarnings().getMessage()).contains("TIMESTAMPTZ of parameter 2");
     }
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT met, seen FROM person")) {
       row.next();
+      assertThat(row.getString(1)).isEqualTo("2026-01-15 13:00:00");
       assertThat(row.getTimestamp(1, berlin)).isEqualTo(noon);
-      assertThat((Object) row.getWarnings()).isNull();
       assertThat(row.getTimestamp(2, berlin)).isEqualTo(noon);
-      assertThat(row.getWarnings().getMessage()).contains("TIMESTAMPTZ of column seen");
+      assertThat(row.getTimestamp(2)).isEqualTo(noon);
     }
   }
 
-  /** Moves the JVM into a zone, and returns a time of the birthday there. */
-  private static Timestamp enter(String zone, String time) {
+  /** Moves the JVM into a zone, connects there, and returns a time of the birthday. */
+  private Timestamp enter(String zone, String time) throws SQLException {
     TimeZone.setDefault(TimeZone.getTimeZone(zone));
+    connection.close();
+    connection = DriverManager.getConnection(NODE.jdbcUrl());
     return Timestamp.valueOf(DAY + " " + time);
   }
 

@@ -77,8 +77,7 @@ final class CallExecutionIT {
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
     cluster.awaitLeader(TIMEOUT);
-    try (Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard")) {
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       // New statistics change the schema's version, and a call that is planned by then gets a
       // trial.
       run(connection, "ALTER DATABASE SET auto_analyze = off");

@@ -56,7 +56,8 @@ final class CascadingDropIT extends FreshNodeFixture {
 
   @Test
   void newDatabaseInTheStandardModeRefusesTheDropUntilItIsAllowed() throws SQLException {
-    sql.run(STANDARD, TABLES);
+    switchToStandardMode();
+    sql.run(TABLES);
 
     sql.assertRefused("DROP TABLE shelf", "2BP01", "ALTER DATABASE SET cascading_drop = on");
     sql.run("PRAGMA foreign_keys = OFF", REBUILD, "PRAGMA foreign_keys = ON");
@@ -68,7 +69,8 @@ final class CascadingDropIT extends FreshNodeFixture {
 
   @Test
   void switchedDatabaseKeepsAllowingTheDrop() throws SQLException {
-    sql.run(TABLES, STANDARD);
+    sql.run(TABLES);
+    switchToStandardMode();
     assertWarns("DROP TABLE shelf");
 
     sql.run("DROP TABLE book", STANDARD, TABLES);

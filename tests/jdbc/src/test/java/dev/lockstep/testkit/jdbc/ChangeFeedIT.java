@@ -41,8 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@link ChangeFeed} at one node in the standard SQL mode. */
 final class ChangeFeedIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String PROPERTIES =
-      "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  private static final String PROPERTIES = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
   private static final String FEED = "item feed";
   private static final String CREATE_FEED = "CREATE FEED \"item feed\" ON item KEEP 1 HOUR";
 

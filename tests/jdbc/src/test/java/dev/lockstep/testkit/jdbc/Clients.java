@@ -9,22 +9,18 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections of one test, which are closed together. */
+/** The connections of one test of certification. They are serializable, and are closed together. */
 final class Clients implements AutoCloseable {
   private final String url;
   private final List<Connection> opened = new ArrayList<>();
 
   Clients(LocalCluster cluster) {
-    this.url = cluster.jdbcUrl();
+    this.url = cluster.jdbcUrl() + "?isolation=serializable";
   }
 
   /** A new connection without autocommit, with URL properties as {@code name=value}. */
   Connection begin(String... properties) throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(
-            properties.length == 0
-                ? url
-                : url + (url.contains("?") ? "&" : "?") + String.join("&", properties));
+    Connection connection = DriverManager.getConnection(url + "&" + String.join("&", properties));
     opened.add(connection);
     connection.setAutoCommit(false);
     return connection;

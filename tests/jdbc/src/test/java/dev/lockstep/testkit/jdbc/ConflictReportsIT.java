@@ -22,8 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What a 40001 and {@code lockstep.statements} say about contention. */
 @Tag("slow")
 final class ConflictReportsIT {
-  @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension NODE = LockstepExtension.oneNode();
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -32,8 +31,8 @@ final class ConflictReportsIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    transaction = DriverManager.getConnection(NODE.jdbcUrl());
-    other = DriverManager.getConnection(NODE.jdbcUrl());
+    transaction = DriverManager.getConnection(NODE.jdbcUrl() + "?isolation=serializable");
+    other = DriverManager.getConnection(NODE.jdbcUrl() + "?isolation=serializable");
     run(other, "CREATE TABLE account (id INT PRIMARY KEY, balance INT)");
     run(other, "CREATE TABLE audit (id INT PRIMARY KEY)");
     run(other, "INSERT INTO account VALUES (4711, 100)");
@@ -97,7 +96,8 @@ final class ConflictReportsIT {
   @Test
   void lockWaitsCountForTheStatementThatWaited() throws Exception {
     run(transaction, "SELECT id FROM account FOR UPDATE");
-    try (Connection second = DriverManager.getConnection(NODE.jdbcUrl())) {
+    try (Connection second =
+        DriverManager.getConnection(NODE.jdbcUrl() + "?isolation=serializable")) {
       second.setAutoCommit(false);
       FutureTask<Void> waiting =
           new FutureTask<>(() -> {

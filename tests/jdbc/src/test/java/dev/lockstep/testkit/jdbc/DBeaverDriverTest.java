@@ -30,17 +30,17 @@ final class DBeaverDriverTest {
   }
 
   @Test
-  void newConnectionsGetTheProviderAndTheDialectOfPostgresql() throws Exception {
+  void newConnectionsGetTheProviderOfPostgresql() throws Exception {
     DBeaverDriver definition = DBeaverDriver.read("postgresql");
     assertThat(definition.id()).isEqualTo("lockstep-postgresql");
-    assertThat(definition.properties()).containsEntry("dialect", "postgresql15");
+    assertThat(definition.properties()).doesNotContainKey("dialect");
   }
 
   @Test
   void connectionsSavedForTheGenericProviderKeepTheirDefinition() throws Exception {
     DBeaverDriver definition = DBeaverDriver.read("generic");
     assertThat(definition.id()).isEqualTo("lockstep-standard");
-    assertThat(definition.properties()).containsEntry("dialect", "postgresql");
+    assertThat(definition.properties()).doesNotContainKey("dialect");
     assertThat(definition.parameters())
         .containsEntry("meta-model", "postgresql")
         .containsEntry("omit-catalog", "true")

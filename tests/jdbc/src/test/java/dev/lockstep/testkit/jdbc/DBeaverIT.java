@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class DBeaverIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP =
-      LockstepExtension.oneNode().inStandardMode().withDatabase("second").keepingData();
+      LockstepExtension.oneNode().withDatabase("second").keepingData();
 
   private static final String SCHEMA =
       """
@@ -112,25 +112,6 @@ final class DBeaverIT {
         .containsExactly("customer_pkey id");
     assertThat(read(meta.getIndexInfo(null, "public", "customer", false, true), "INDEX_NAME"))
         .containsExactlyInAnyOrder("customer_name_key", "customer_pkey");
-  }
-
-  /** Older definitions for SQLite's model do not omit catalogs. */
-  @Test
-  void withoutTheDialectKeysNameTheCatalogThatWasAskedFor() throws Exception {
-    try (Connection old =
-        DBeaverDriver.read("sqlite").connect(LOCKSTEP.jdbcUrl(), new Properties())) {
-      DatabaseMetaData plain = old.getMetaData();
-      String catalog = connection.getCatalog();
-      assertThat(read(plain.getCatalogs(), "TABLE_CAT"))
-          .containsExactlyInAnyOrder(catalog, "second");
-      String[] columns = {"PKTABLE_CAT", "FKTABLE_CAT"};
-      assertThat(read(plain.getImportedKeys(catalog, "main", "purchase"), columns))
-          .containsExactly(catalog + " " + catalog);
-      assertThat(read(plain.getExportedKeys(catalog, "main", "customer"), columns))
-          .containsExactly(catalog + " " + catalog);
-      assertThat(read(plain.getImportedKeys(null, "main", "purchase"), columns))
-          .containsExactly("null null");
-    }
   }
 
   @Test

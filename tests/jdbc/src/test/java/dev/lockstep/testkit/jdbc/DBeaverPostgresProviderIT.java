@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class DBeaverPostgresProviderIT {
   @RegisterExtension
-  static final LockstepExtension LOCKSTEP =
-      LockstepExtension.oneNode().inStandardMode().keepingData();
+  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().keepingData();
 
   private static final String SCHEMA =
       """

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -105,9 +104,8 @@ final class DBeaverSqliteModelIT {
   @BeforeAll
   static void startNodes() throws Exception {
     definition = DBeaverDriver.read("sqlite");
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.startInSqliteMode(directory, 3);
     nodes.awaitLeader(Duration.ofSeconds(60));
-    TestedMode.selected().applyTo(nodes.jdbcUrl());
     try (Connection connection = open(new Properties());
         Statement statement = connection.createStatement()) {
       statement.execute(Files.readString(MUSIC_SHOP));
@@ -169,7 +167,7 @@ final class DBeaverSqliteModelIT {
   /** DBeaver passes the fields of its dialog as properties, and leaves out empty ones. */
   @Test
   void aUserLogsIn(@TempDir Path other) throws Exception {
-    try (LocalCluster guarded = LocalCluster.start(other, 1)) {
+    try (LocalCluster guarded = LocalCluster.startInSqliteMode(other, 1)) {
       guarded.awaitLeader(Duration.ofSeconds(60));
       try (Connection first = open(guarded, new Properties());
           Statement statement = first.createStatement()) {
@@ -484,7 +482,7 @@ final class DBeaverSqliteModelIT {
             new byte[] {1, 2, 3},
             row.getObject(1));
       }
-      String price = TestedMode.selected().choose("20.9", "20.90");
+      String price = "20.9";
       assertThat(query("SELECT concat_ws('|', day, hour, at, price, hex(picture)) FROM Cell"))
           .containsExactly("2024-02-28|23:59:57|2024-02-29 23:59:58|" + price + "|010203");
       assertThatThrownBy(() -> change("UPDATE Cell SET price=? WHERE id=?", "99999999999999.99", 1))
@@ -516,7 +514,7 @@ final class DBeaverSqliteModelIT {
    */
   @Test
   void aSmallIntegerIsReplacedByALargeOne() throws Exception {
-    String typeOf64Bits = TestedMode.selected().choose("INTEGER", "BIGINT");
+    String typeOf64Bits = "INTEGER";
     change("CREATE TABLE Tally(id INTEGER PRIMARY KEY, total " + typeOf64Bits + ")");
     try {
       change("INSERT INTO Tally VALUES (1, 5)");

@@ -78,7 +78,7 @@ final class DatabaseMetaDataIT {
 
   @BeforeAll
   static void createTables() throws Exception {
-    nodes = LocalCluster.start(directory, 1);
+    nodes = LocalCluster.startInSqliteMode(directory, 1);
     nodes.awaitLeader(Duration.ofSeconds(60));
     try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
         Statement statement = connection.createStatement()) {
@@ -104,6 +104,41 @@ final class DatabaseMetaDataIT {
   @AfterEach
   void disconnect() throws SQLException {
     connection.close();
+  }
+
+  /** DBeaver's older definitions for SQLite's model do not omit catalogs. */
+  @Test
+  void keysNameTheCatalogThatWasAskedFor(@TempDir Path own) throws Exception {
+    try (LocalCluster node = LocalCluster.startInSqliteMode(own, 1);
+        SqlSession sql = SqlSession.open(node.jdbcUrl())) {
+      sql.run(
+          "CREATE TABLE customer (id INTEGER PRIMARY KEY); CREATE TABLE purchase (buyer REFERENCES"
+              + " customer)");
+      node.createDatabase("second");
+      DatabaseMetaData two = sql.connection().getMetaData();
+      String catalog = node.jdbcUrl().replaceAll(".*/", "");
+
+      assertThat(catalogs(two.getCatalogs(), "TABLE_CAT"))
+          .containsExactlyInAnyOrder(catalog, "second");
+      for (String column : List.of("PKTABLE_CAT", "FKTABLE_CAT")) {
+        assertThat(catalogs(two.getImportedKeys(catalog, "main", "purchase"), column))
+            .containsExactly(catalog);
+        assertThat(catalogs(two.getExportedKeys(catalog, "main", "customer"), column))
+            .containsExactly(catalog);
+        assertThat(catalogs(two.getImportedKeys(null, "main", "purchase"), column))
+            .containsExactly((String) null);
+      }
+    }
+  }
+
+  private static List<String> catalogs(ResultSet result, String column) throws SQLException {
+    try (result) {
+      List<String> names = new ArrayList<>();
+      while (result.next()) {
+        names.add(result.getString(column));
+      }
+      return names;
+    }
   }
 
   @Test

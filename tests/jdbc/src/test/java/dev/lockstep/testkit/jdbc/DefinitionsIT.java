@@ -25,7 +25,8 @@ final class DefinitionsIT {
   void definitionsOfATransactionAreThereAfterItsCommit() throws Exception {
     try (LocalCluster nodes = LocalCluster.start(directory, 1)) {
       nodes.awaitLeader(Duration.ofSeconds(60));
-      try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+      try (Connection connection =
+              DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE a(x)");
         statement.execute("CREATE TABLE b(x)");

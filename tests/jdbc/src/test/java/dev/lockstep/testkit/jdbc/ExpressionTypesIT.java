@@ -42,7 +42,7 @@ final class ExpressionTypesIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 1);
+    nodes = LocalCluster.startInSqliteMode(directory, 1);
     nodes.awaitLeader(Duration.ofSeconds(30));
   }
 

@@ -40,7 +40,7 @@ final class FeedMigrationsIT {
 
   @BeforeEach
   void createFeed() throws SQLException {
-    session = SqlSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    session = SqlSession.open(cluster.jdbcUrl());
     session.run(
         "CREATE TABLE t (id BIGINT PRIMARY KEY, v VARCHAR(5))",
         "INSERT INTO t VALUES (2, 'a'), (1, 'B')",

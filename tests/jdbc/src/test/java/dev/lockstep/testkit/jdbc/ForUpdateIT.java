@@ -52,7 +52,8 @@ final class ForUpdateIT {
 
   @BeforeEach
   void makeJobs() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
         Statement statement = connection.createStatement()) {
       statement.execute("DROP TABLE IF EXISTS job");
       statement.execute("CREATE TABLE job (id INTEGER PRIMARY KEY, state TEXT DEFAULT 'new')");
@@ -68,7 +69,8 @@ final class ForUpdateIT {
   }
 
   private static Connection transaction() throws SQLException {
-    Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+    Connection connection =
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
     connection.setAutoCommit(false);
     return connection;
   }
@@ -225,7 +227,8 @@ final class ForUpdateIT {
     try (Connection holder = transaction();
         Connection other = transaction();
         Statement own = holder.createStatement();
-        Connection autocommit = DriverManager.getConnection(nodes.jdbcUrl());
+        Connection autocommit =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
         Statement foreign = autocommit.createStatement()) {
       own.execute("UPDATE job SET state = 'done' WHERE id = 3");
       assertThat(stateOfFailure(holder, "UPDATE job SET id = 2 WHERE id = 1 RETURNING id"))
@@ -314,7 +317,8 @@ final class ForUpdateIT {
   @Test
   void ownRowIsFoundAgainUnderAnotherRowid() throws SQLException {
     try (Connection consumer = transaction();
-        Connection other = DriverManager.getConnection(nodes.jdbcUrl());
+        Connection other =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
         Statement own = consumer.createStatement();
         Statement foreign = other.createStatement()) {
       own.execute("INSERT INTO job (state) VALUES ('mine')");
@@ -352,7 +356,8 @@ final class ForUpdateIT {
 
   @Test
   void consumersShareAThousandRowsWhileTheLeaderDies() throws Exception {
-    try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
         Statement statement = connection.createStatement()) {
       statement.execute(
           "WITH RECURSIVE n (id) AS (VALUES (61) UNION ALL SELECT id + 1 FROM n WHERE id < 1000)"
@@ -474,7 +479,8 @@ final class ForUpdateIT {
   void skipLockedPassesARowThatWasChangedBeforeANewIndex() throws SQLException {
     try (Connection holder = transaction();
         Connection other = transaction();
-        Connection migration = DriverManager.getConnection(nodes.jdbcUrl());
+        Connection migration =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
         Statement statement = migration.createStatement()) {
       finish(holder, 1);
       statement.execute("CREATE INDEX job_state ON job (state)");

@@ -8,15 +8,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives each test a node of its own, for SQL that could stop it. */
+/** Gives each test a node of its own in SQLite's mode, for SQL that could stop it. */
 abstract class FreshNodeFixture {
   private LocalCluster cluster;
   SqlSession sql;
 
   @BeforeEach
   final void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
+    sql = SqlSession.open(cluster.jdbcUrl());
+  }
+
+  /** Switches the database to PostgreSQL's kind, which needs a new connection. */
+  final void switchToStandardMode() throws SQLException {
+    sql.run("ALTER DATABASE SET sql_mode = standard");
+    sql.close();
     sql = SqlSession.open(cluster.jdbcUrl());
   }
 

@@ -55,7 +55,8 @@ final class InterferenceIT {
   @ParameterizedTest
   @ValueSource(strings = {"autocommit", "read-only", "has read", "has written"})
   void cancelStopsAResultBetweenTwoFetches(String mode) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         Statement statement = connection.createStatement()) {
       connection.setReadOnly(mode.equals("read-only"));
       connection.setAutoCommit(mode.equals("autocommit"));
@@ -80,7 +81,8 @@ final class InterferenceIT {
 
   @Test
   void aConflictInABatchHasItsSqlStateAndNamesTheTransaction() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       statement.execute("SELECT n FROM counter");
@@ -116,7 +118,8 @@ final class InterferenceIT {
     Callable<List<String>> client =
         () -> {
           List<String> errors = new ArrayList<>();
-          try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+          try (Connection connection =
+                  DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
               Statement statement = connection.createStatement()) {
             statement.execute("UPDATE counter SET n = n");
             for (int round = 0; round < ROUNDS; round++) {
@@ -159,7 +162,8 @@ final class InterferenceIT {
   }
 
   private static void execute(String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

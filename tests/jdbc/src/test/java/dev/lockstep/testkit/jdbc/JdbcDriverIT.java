@@ -57,7 +57,7 @@ final class JdbcDriverIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.startInSqliteMode(directory, 3);
   }
 
   private static String leader() {

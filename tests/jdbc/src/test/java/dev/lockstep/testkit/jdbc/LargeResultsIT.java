@@ -76,7 +76,8 @@ final class LargeResultsIT {
     if (connection != null) {
       connection.close();
     }
-    connection = DriverManager.getConnection(cluster.jdbcUrl() + properties);
+    connection =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable" + properties);
     connection.setAutoCommit(false);
   }
 
@@ -303,7 +304,7 @@ final class LargeResultsIT {
 
   @Test
   void aTransactionIsNotIdleWhileItsResultIsRead() throws SQLException {
-    connect("?transactionIdleTimeout=1s");
+    connect("&transactionIdleTimeout=1s");
     update(CHANGE_LAST);
     ResultSet rows = open(LARGE);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
@@ -365,7 +366,7 @@ final class LargeResultsIT {
 
   @Test
   void aClientThatSetsTheSizeOfOneAnswerAsItsLimitGetsNoCursor() throws SQLException {
-    connect("?transactionResultSizeMax=15m");
+    connect("&transactionResultSizeMax=15m");
     update(CHANGE_LAST);
 
     assertFails(() -> open(LARGE), "54000");
@@ -536,7 +537,7 @@ final class LargeResultsIT {
 
   @Test
   void withTheSizeOfOneAnswerAsTheLimitAStreamedResultForbidsWrites() throws SQLException {
-    connect("?transactionResultSizeMax=15m");
+    connect("&transactionResultSizeMax=15m");
     ResultSet rows = stream(LARGE);
     read(rows, 1, 100, "old");
     assertFails(() -> update(CHANGE_LAST), "25006");

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Many single inserts that return their keys, as a mapper sends them. */
 @Tag("slow")
 final class LargeTransactionIT {
-  @RegisterExtension
-  static final LockstepExtension CLUSTER = LockstepExtension.threeNodes().inStandardMode();
+  @RegisterExtension static final LockstepExtension CLUSTER = LockstepExtension.threeNodes();
 
   private static final int ROWS = 11_000;
 

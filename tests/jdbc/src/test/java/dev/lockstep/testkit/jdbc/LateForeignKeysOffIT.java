@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LateForeignKeysOffIT {
   @Test
   void savepointSurvivesTheRefusal(@TempDir Path directory) throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 1);
+    try (LocalCluster cluster = LocalCluster.startInSqliteMode(directory, 1);
         Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute(

@@ -28,7 +28,7 @@ final class LocalTimeIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
     cluster.awaitLeader(PATIENCE);
     try (Connection connection = connect("");
         Statement statement = connection.createStatement()) {

@@ -33,8 +33,10 @@ final class MigrationBesideDefinitionIT {
   @ValueSource(booleans = {false, true})
   void translatedStatementsPass(boolean autoCommit, @TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 1);
-        Connection migrating = DriverManager.getConnection(cluster.jdbcUrl());
-        Connection other = DriverManager.getConnection(cluster.jdbcUrl());
+        Connection migrating =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+        Connection other =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         Statement migration = migrating.createStatement();
         Statement beside = other.createStatement()) {
       beside.execute(

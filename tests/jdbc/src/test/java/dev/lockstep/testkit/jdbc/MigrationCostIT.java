@@ -41,7 +41,7 @@ final class MigrationCostIT {
   @BeforeAll
   static void fillTable(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    sql = SqlSession.open(cluster.jdbcUrl() + "?sqlMode=standard");
+    sql = SqlSession.open(cluster.jdbcUrl());
     StringBuilder columns = new StringBuilder();
     for (int i = 0; i < ATTEMPTS; i++) {
       columns.append(

@@ -110,7 +110,7 @@ final class NewOrderIT {
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl());
+    return DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
   }
 
   @Test

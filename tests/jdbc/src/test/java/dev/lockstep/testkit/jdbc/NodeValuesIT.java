@@ -62,7 +62,7 @@ final class NodeValuesIT {
   @BeforeEach
   void begin() throws SQLException {
     asAnother("UPDATE account SET balance = 100");
-    connection = DriverManager.getConnection(cluster.jdbcUrl());
+    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
     connection.setAutoCommit(false);
   }
 
@@ -230,7 +230,8 @@ final class NodeValuesIT {
         "SELECT count(*) FROM account, lockstep.transactions WHERE mode = 'optimistic'";
     assertThat(first(writers)).isEqualTo(0);
     try (Connection other =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?transactionMode=optimistic")) {
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?isolation=serializable&transactionMode=optimistic")) {
       other.setAutoCommit(false);
       first(other, WRITE);
       assertThat(first(writers)).isEqualTo(1);
@@ -241,7 +242,8 @@ final class NodeValuesIT {
   @Test
   void theNextLeaderRefusesTheWriteToo() throws Exception {
     first(SYSTEM_JOIN);
-    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
+    try (Connection other =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
       other.setAutoCommit(false);
       first(other, "SELECT balance, cot(balance) FROM account");
       String leader = cluster.awaitLeader(PATIENCE);
@@ -265,7 +267,8 @@ final class NodeValuesIT {
     assertRefused(WRITE, "can only run plain queries");
     connection.rollback();
 
-    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
+    try (Connection other =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
       other.setAutoCommit(false);
       first(other, large);
       first(other, SYSTEM_JOIN);
@@ -298,7 +301,8 @@ final class NodeValuesIT {
   }
 
   private static void asAnother(String sql) throws SQLException {
-    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
+    try (Connection other =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
       first(other, sql);
     }
   }

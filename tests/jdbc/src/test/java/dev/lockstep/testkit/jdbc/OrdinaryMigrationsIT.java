@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,29 +25,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements that migrations for other databases contain, on tables with rows and children. */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OrdinaryMigrationsIT {
-  @TempDir static Path directory;
-  private static LocalCluster cluster;
+  private LocalCluster cluster;
   SqlSession sql;
 
-  String urlOptions() {
-    return "";
+  boolean isStandardMode() {
+    return false;
   }
 
   @BeforeAll
-  static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+  void start(@TempDir Path directory) throws Exception {
+    cluster = LocalCluster.start(directory, 1, node -> node.withStandardMode(isStandardMode()));
     cluster.awaitLeader(Duration.ofMinutes(5));
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     cluster.close();
   }
 
   @BeforeEach
   void connect() throws SQLException {
-    sql = SqlSession.open(cluster.jdbcUrl() + urlOptions());
+    sql = SqlSession.open(cluster.jdbcUrl());
     sql.dropAll();
     sql.run(
         """
@@ -453,7 +454,7 @@ class OrdinaryMigrationsIT {
       throws Exception {
     sql.run("CREATE TABLE p (id INTEGER PRIMARY KEY, n INT); CREATE TABLE c (p INT)");
     sql.run("CREATE VIEW v AS SELECT 1; CREATE SEQUENCE s");
-    try (SqlSession migration = SqlSession.open(cluster.jdbcUrl() + urlOptions())) {
+    try (SqlSession migration = SqlSession.open(cluster.jdbcUrl())) {
       migration.run("BEGIN");
       migration.run(own);
       sql.run(others);

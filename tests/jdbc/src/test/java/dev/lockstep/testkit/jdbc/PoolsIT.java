@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.jdbc.TestedPool.Pool;
-import dev.lockstep.testkit.support.TestedMode;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -45,7 +44,6 @@ final class PoolsIT {
   @BeforeAll
   static void startNodes() throws Exception {
     cluster = LocalCluster.start(directory, 3);
-    TestedMode.selected().applyTo(cluster.jdbcUrl());
   }
 
   @AfterAll

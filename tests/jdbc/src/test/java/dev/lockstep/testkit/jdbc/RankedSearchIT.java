@@ -35,7 +35,7 @@ final class RankedSearchIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
   }
 
   @AfterAll

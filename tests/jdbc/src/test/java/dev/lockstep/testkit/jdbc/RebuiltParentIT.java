@@ -35,7 +35,7 @@ final class RebuiltParentIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
     cluster.awaitLeader(Duration.ofMinutes(5));
   }
 

@@ -37,7 +37,7 @@ final class RebuiltTableIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
     leader = cluster.awaitLeader(PATIENCE);
   }
 

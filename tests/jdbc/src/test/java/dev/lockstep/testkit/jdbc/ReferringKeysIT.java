@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.junit.LockstepExtension;
-import dev.lockstep.testkit.support.TestedMode;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -28,8 +27,7 @@ final class ReferringKeysIT {
       "CREATE TABLE payout (id INTEGER PRIMARY KEY REFERENCES vendor, iban TEXT)";
 
   @RegisterExtension
-  static final LockstepExtension NODE =
-      LockstepExtension.oneNode().keepingData().withSchema(TestedMode.STANDARD::applyTo);
+  static final LockstepExtension NODE = LockstepExtension.oneNode().keepingData();
 
   private Connection connection;
 

@@ -74,8 +74,7 @@ final class RoutineLocksIT {
     // The nodes share a heap, and its collections pause them all while a call finds 100,000 rows.
     cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(3_000));
     cluster.awaitLeader(Duration.ofMinutes(5));
-    try (Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard")) {
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       run(connection, SCHEMA);
     }
   }

@@ -68,7 +68,8 @@ final class SameRowsIT {
   }
 
   private Connection connect(boolean autoCommit) throws SQLException {
-    Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    Connection connection =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
     connection.setAutoCommit(autoCommit);
     return connection;
   }

@@ -53,7 +53,8 @@ final class SchemaErrorsIT {
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(nodes.jdbcUrl() + "?failoverTimeout=60s");
+    return DriverManager.getConnection(
+        nodes.jdbcUrl() + "?isolation=serializable&failoverTimeout=60s");
   }
 
   private static void assertState(ThrowingCallable call, String sqlState) {

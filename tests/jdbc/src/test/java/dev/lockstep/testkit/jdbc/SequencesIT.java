@@ -68,9 +68,9 @@ final class SequencesIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    autocommit = DriverManager.getConnection(nodes.jdbcUrl());
-    first = DriverManager.getConnection(nodes.jdbcUrl());
-    second = DriverManager.getConnection(nodes.jdbcUrl());
+    autocommit = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+    first = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+    second = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
     first.setAutoCommit(false);
     second.setAutoCommit(false);
     execute(autocommit, "DROP TABLE IF EXISTS item");
@@ -222,7 +222,8 @@ final class SequencesIT {
     List<Long> seen = new ArrayList<>();
 
     try (Work work = new Work(NEXT, List.of());
-        Connection fresh = DriverManager.getConnection(nodes.jdbcUrl())) {
+        Connection fresh =
+            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable")) {
       seen.addAll(work.seen);
       for (Connection connection : List.of(autocommit, second, fresh, second, autocommit)) {
         seen.addAll(numbers(connection, NEXT));
@@ -510,7 +511,8 @@ final class SequencesIT {
   void firstMigrationOfANewClusterCanTakeNumbers(boolean autoCommit, @TempDir Path data)
       throws Exception {
     try (LocalCluster fresh = LocalCluster.start(data, 1);
-        Connection connection = DriverManager.getConnection(fresh.jdbcUrl())) {
+        Connection connection =
+            DriverManager.getConnection(fresh.jdbcUrl() + "?isolation=serializable")) {
       connection.setAutoCommit(autoCommit);
       execute(connection, "CREATE SEQUENCE numbers");
       execute(connection, "CREATE TABLE item (name TEXT, id BIGINT DEFAULT nextval('numbers'))");

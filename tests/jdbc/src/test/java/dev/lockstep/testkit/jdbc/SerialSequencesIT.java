@@ -39,9 +39,7 @@ final class SerialSequencesIT {
   static void startNodes() throws Exception {
     nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(Duration.ofMinutes(2));
-    try (Connection connection = connect(true)) {
-      run(connection, "ALTER DATABASE SET sql_mode = standard");
-    }
+    try (Connection connection = connect(true)) {}
   }
 
   @AfterAll
@@ -208,7 +206,8 @@ final class SerialSequencesIT {
   }
 
   private static Connection connect(boolean autoCommit) throws SQLException {
-    Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+    Connection connection =
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
     connection.setAutoCommit(autoCommit);
     return connection;
   }

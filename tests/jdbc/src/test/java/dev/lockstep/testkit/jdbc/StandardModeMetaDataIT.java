@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 final class StandardModeMetaDataIT {
   @RegisterExtension
-  static final LockstepExtension NODE = LockstepExtension.oneNode().inStandardMode().keepingData();
+  static final LockstepExtension NODE = LockstepExtension.oneNode().keepingData();
 
   private static Connection connection;
   private static DatabaseMetaData meta;
@@ -108,7 +108,7 @@ final class StandardModeMetaDataIT {
   void searchForRemarksDoesNotKeepABrokenViewFromBeingReplaced(@TempDir Path directory)
       throws Exception {
     // Only SQLite's mode lets a view outlive its table.
-    try (LocalCluster node = LocalCluster.start(directory, 1);
+    try (LocalCluster node = LocalCluster.startInSqliteMode(directory, 1);
         Connection plain = DriverManager.getConnection(node.jdbcUrl())) {
       run(
           plain,
@@ -144,7 +144,7 @@ final class StandardModeMetaDataIT {
         new NodeSecurity(null, new Secret("the secret of these three nodes"), null, false);
     try (LocalCluster cluster =
         LocalCluster.start(directory, 3, node -> node.withSecurity(secret))) {
-      String url = cluster.jdbcUrl() + "?sqlMode=standard";
+      String url = cluster.jdbcUrl();
       try (Connection first = DriverManager.getConnection(url)) {
         run(first, "CREATE USER ann SUPERUSER PASSWORD 'secret'");
       }
@@ -198,10 +198,6 @@ final class StandardModeMetaDataIT {
                 "COLUMN_SIZE",
                 "DECIMAL_DIGITS"))
         .contains("price 3 10 2", "fee 3 19 2", "due 91 10 null", "seen 93 29 3", "made 93 29 6");
-    try (Connection full = DriverManager.getConnection(NODE.jdbcUrl() + "?typeNames=full")) {
-      assertThat(rows(full.getMetaData().getColumns(null, null, "item", null), "TYPE_NAME"))
-          .contains("DECIMAL(10,2)", "MONEY");
-    }
   }
 
   @Test

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
   @Override
-  String urlOptions() {
-    return "?sqlMode=standard";
+  boolean isStandardMode() {
+    return true;
   }
 
   @Test

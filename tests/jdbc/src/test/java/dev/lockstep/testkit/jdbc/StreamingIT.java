@@ -65,7 +65,7 @@ final class StreamingIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    connection = DriverManager.getConnection(cluster.jdbcUrl());
+    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
     update("CREATE TABLE IF NOT EXISTS t (id INTEGER PRIMARY KEY, word TEXT)");
     update("DELETE FROM t");
     // A long write waits for followers that still apply a large commit of the test before.
@@ -127,7 +127,8 @@ final class StreamingIT {
     List<Connection> clients = new ArrayList<>();
     try (Statement statement = connection.createStatement()) {
       while (clients.size() <= NodeLimits.DEFAULT.workersMax()) {
-        Connection client = DriverManager.getConnection(cluster.jdbcUrl());
+        Connection client =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         clients.add(client);
         Statement halfRead = client.createStatement();
         halfRead.setFetchSize(100);
@@ -180,7 +181,8 @@ final class StreamingIT {
         read++;
         assertThat(rows.getLong(1)).isEqualTo(read);
         if (read == 5_000) {
-          try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
+          try (Connection other =
+                  DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
               Statement writer = other.createStatement()) {
             writer.executeUpdate("INSERT INTO t VALUES (1, 'other')");
           }
@@ -308,7 +310,8 @@ final class StreamingIT {
     NodeLimits limits = NodeLimits.DEFAULT.withCursorIdleMillis(CURSOR_IDLE_MILLIS);
     try (LocalCluster strict = LocalCluster.start(own, 1, config -> config.withLimits(limits));
         Connection idle =
-            DriverManager.getConnection(strict.jdbcUrl() + "?connectTimeout=5m&loginTimeout=5m");
+            DriverManager.getConnection(
+                strict.jdbcUrl() + "?isolation=serializable&connectTimeout=5m&loginTimeout=5m");
         Statement statement = idle.createStatement()) {
       statement.setFetchSize(1_000);
       ResultSet rows = statement.executeQuery(LARGE);

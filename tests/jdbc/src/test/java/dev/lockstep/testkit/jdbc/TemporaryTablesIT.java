@@ -34,13 +34,13 @@ final class TemporaryTablesIT {
   private Connection bob;
 
   private void start(int nodes, boolean standard) throws Exception {
-    cluster = LocalCluster.start(directory, nodes);
+    cluster = LocalCluster.start(directory, nodes, node -> node.withStandardMode(standard));
     await()
         .atMost(PATIENCE)
         .until(
             () -> cluster.status(cluster.awaitLeader(PATIENCE)).values(),
             status -> status.get("format").equals(status.get("format.agreed")));
-    alice = DriverManager.getConnection(cluster.jdbcUrl() + (standard ? "?sqlMode=standard" : ""));
+    alice = DriverManager.getConnection(cluster.jdbcUrl());
     bob = DriverManager.getConnection(cluster.jdbcUrl());
     run(alice, "CREATE TABLE kept (n INT); CREATE FEED changes ON ALL TABLES KEEP 1 DAY");
     alice.setAutoCommit(false);

@@ -3,7 +3,6 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.testkit.LocalCluster;
-import dev.lockstep.testkit.support.TestedMode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -44,7 +43,6 @@ final class ToolsIT {
   static void startNodes() throws Exception {
     nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(Duration.ofSeconds(60));
-    TestedMode.selected().applyTo(nodes.jdbcUrl());
     try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute(Files.readString(MUSIC_SHOP));

@@ -26,7 +26,7 @@ final class TranslatedValuesIT {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
   }
 

@@ -49,8 +49,7 @@ final class TranslationBesideDefinitionIT {
   static void start(@TempDir Path directory) throws Exception {
     cluster = LocalCluster.start(directory, 3);
     cluster.awaitLeader(Duration.ofMinutes(5));
-    try (Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard")) {
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       run(connection, SCHEMA);
     }
   }

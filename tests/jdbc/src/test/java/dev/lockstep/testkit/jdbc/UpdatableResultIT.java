@@ -40,7 +40,7 @@ final class UpdatableResultIT {
 
   @BeforeAll
   static void startNode() throws Exception {
-    node = LocalCluster.start(directory, 1);
+    node = LocalCluster.startInSqliteMode(directory, 1);
   }
 
   @AfterAll

@@ -42,7 +42,7 @@ final class ValuesIT {
 
   @BeforeAll
   static void startNode() throws Exception {
-    nodes = LocalCluster.start(directory, 1);
+    nodes = LocalCluster.startInSqliteMode(directory, 1);
     nodes.awaitLeader(Duration.ofMinutes(1));
   }
 

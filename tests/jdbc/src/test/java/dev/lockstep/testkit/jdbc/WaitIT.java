@@ -304,13 +304,13 @@ final class WaitIT {
   @Test
   void standardModeWaitsAndRevokedRightEndsTheWait(@TempDir Path own) throws Exception {
     try (LocalCluster secured = LocalCluster.start(own, 1);
-        SqlSession admin = connect(secured, "&sqlMode=standard&user=sa&password=x")) {
+        SqlSession admin = connect(secured, "&user=sa&password=x")) {
       admin.run(
           "CREATE TABLE sale (price DECIMAL(10, 2))",
           "CREATE USER sa SUPERUSER PASSWORD 'x'",
           "CREATE USER ann PASSWORD 'y'",
           "GRANT SELECT ON sale TO ann");
-      try (SqlSession ann = connect(secured, "&sqlMode=standard&user=ann&password=y")) {
+      try (SqlSession ann = connect(secured, "&user=ann&password=y")) {
         String sql = "SELECT price * 3, price::int FROM sale WHERE price > ? WAIT ? MINUTES";
         Future<String> cheap = threads.submit(() -> ann.query(sql, "0.05", 60));
         awaitParked(secured, 1);

@@ -24,8 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A query that calls a function that writes is a write, whatever its first word is. */
 @Tag("slow")
 final class WritingQueryIT {
-  @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
 
   private static final String SCHEMA =
       """
@@ -42,7 +41,7 @@ final class WritingQueryIT {
 
   @BeforeEach
   void createSchema() throws SQLException {
-    connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl());
+    connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl() + "?isolation=serializable");
     statement = connection.createStatement();
     statement.execute(SCHEMA);
   }
