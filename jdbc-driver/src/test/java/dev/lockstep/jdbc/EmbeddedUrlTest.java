@@ -44,8 +44,9 @@ class EmbeddedUrlTest {
         ConnectionUrl.parse("jdbc:lockstep:embedded:data?user=a%26b", new Properties());
     assertThat(settings.get(ConnectionProperty.USER)).isEqualTo("a&b");
     assertThat(settings.url()).isEqualTo("jdbc:lockstep:embedded:data");
-    assertThatThrownBy(
-            () -> ConnectionUrl.parse("jdbc:lockstep:embedded:data?usr=a", new Properties()))
+    assertThatThrownBy(() ->
+            ConnectionUrl.parse(
+                "jdbc:lockstep:embedded:data?sqlMode=sqlite&usr=a", new Properties()))
         .hasMessageContaining("was user meant?");
   }
 

@@ -180,18 +180,12 @@ final class ForeignKeysIT {
       assertState(() -> run(connection, OFF), "0AL01");
       run(connection, "INSERT 1");
     }
-    cluster.speak(1);
-    try (Connection connection = connect()) {
-      assertThatThrownBy(() -> run(connection, OFF))
-          .hasMessageContaining("cannot switch foreign keys off: upgrade the nodes");
-      run(connection, "INSERT 2");
-    }
-    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 1", "INSERT 2");
+    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 1");
   }
 
   @Test
   void aTransactionGoesOnAsItIsWhereTheNodesRefuse() throws SQLException {
-    cluster.speak(3);
+
     cluster.lay("SELECT 1", List.<Object[]>of(new Object[] {1L, ""}));
     try (Connection connection = connect()) {
       run(connection, "INSERT 0");

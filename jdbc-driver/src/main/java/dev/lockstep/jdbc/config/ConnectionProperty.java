@@ -188,10 +188,10 @@ public final class ConnectionProperty<T> {
   static final ConnectionProperty<Boolean> REQUIRE_ROLLBACK =
       new ConnectionProperty<>(
           "requireRollback",
-          "true",
+          "false",
           flag(),
-          "Whether everything fails with 25P02 after a 40001 until rollback(), as in PostgreSQL."
-              + " Only in SQLite's kind can it be false: the next statement then begins a new"
+          "Whether everything fails with 25P02 after a 40001 until rollback() in SQLite's kind, as"
+              + " it always does in PostgreSQL's. Otherwise the next statement begins a new"
               + " transaction.");
 
   /** Whether a failed statement aborts its transaction. */

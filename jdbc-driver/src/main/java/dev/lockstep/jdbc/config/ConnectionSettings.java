@@ -38,7 +38,6 @@ public final class ConnectionSettings {
       Map.of(
           ConnectionProperty.ISOLATION, "alwaysSerializable",
           ConnectionProperty.CERTIFY_QUERIES, "true",
-          ConnectionProperty.REQUIRE_ROLLBACK, "false",
           ConnectionProperty.AUTOSAVE, "always",
           ConnectionProperty.TRANSACTION_TIMEOUT, "10m",
           ConnectionProperty.DATABASE_PRODUCT_NAME, "SQLite");
@@ -394,7 +393,7 @@ public final class ConnectionSettings {
                 get(ConnectionProperty.TRANSACTION_SCRIPT_SIZE_MAX),
                 resultBytesMax())
             .certifyingQueries(get(ConnectionProperty.CERTIFY_QUERIES)),
-        get(ConnectionProperty.REQUIRE_ROLLBACK),
+        isStandardMode() || get(ConnectionProperty.REQUIRE_ROLLBACK),
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
   }
 

@@ -167,9 +167,10 @@ public final class NodeFinder {
       if (!patient) {
         throwIfUnknown(round);
       }
-      if (!patient
-          && failures.keySet().containsAll(candidates)
-          && failures.values().stream().noneMatch(NodeFinder::isNotServing)) {
+      boolean mustWait =
+          failures.keySet().containsAll(cluster.allNodes())
+              && failures.values().stream().anyMatch(NodeFinder::isNotServing);
+      if (!patient && failures.keySet().containsAll(candidates) && !mustWait) {
         return openAny(allNodesAfter(failures), deadline, false);
       }
       return link;
