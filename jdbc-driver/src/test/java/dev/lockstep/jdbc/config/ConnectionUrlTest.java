@@ -110,12 +110,18 @@ final class ConnectionUrlTest {
         "//db1/shop?open_mode=My-Secret",
         "//db1/shop?foreign_keys=My-Secret",
         "//db1/shop?timeZone=My-Secret",
+        "//db1/shop?options=-c%20TimeZone=My-Secret",
+        "//db1/shop?dialect=My-Secret",
+        "//db1/shop?realSchemas=My-Secret",
         "//db1/shop?dateTimePattern=My-Secret",
       })
   void noMessageHasAnythingOfTheUrlThatMayBeAPassword(String url) {
     Throwable refusal =
-        catchThrowable(
-            () -> ConnectionUrl.parse("jdbc:lockstep:" + url, null).clientOptions(0).toString());
+        catchThrowable(() ->
+            ConnectionUrl.parse("jdbc:lockstep:" + url, null)
+                .forDatabase(DatabaseTraits.SQLITE)
+                .clientOptions(0)
+                .toString());
     assertThat(refusal).isInstanceOf(SQLException.class);
     StringWriter logged = new StringWriter();
     refusal.printStackTrace(new PrintWriter(logged));
@@ -144,7 +150,7 @@ final class ConnectionUrlTest {
         "timeZone=Mars/Phobos     | UTC, system, or a name like Europe/Berlin is expected",
       })
   void badPropertiesAreRefusedWithTheReason(String property, String message) {
-    assertThatThrownBy(() -> parse("jdbc:lockstep://db1/shop?" + property))
+    assertThatThrownBy(() -> parse("jdbc:lockstep://db1/shop?sqlMode=sqlite&" + property))
         .hasMessageContaining(message)
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22023"));
@@ -237,7 +243,7 @@ final class ConnectionUrlTest {
         "hostRecheckSeconds=10",
       })
   void whatHasNoMeaningHereIsAcceptedWithAWarning(String property) throws SQLException {
-    assertThat(parse("jdbc:lockstep://db1/shop?" + property).warnings()).hasSize(1);
+    assertThat(parse("jdbc:lockstep://db1/shop?sqlMode=sqlite&" + property).warnings()).hasSize(1);
   }
 
   @ParameterizedTest

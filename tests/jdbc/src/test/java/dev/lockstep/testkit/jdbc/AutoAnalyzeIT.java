@@ -40,6 +40,7 @@ final class AutoAnalyzeIT {
     String format = String.valueOf(Command.FORMAT_VERSION);
     await().atMost(PATIENCE).until(() -> status(leader, "format.agreed").equals(format));
     connection = DriverManager.getConnection(cluster.jdbcUrl());
+    execute("ALTER DATABASE SET auto_analyze = off");
   }
 
   @AfterEach

@@ -33,7 +33,7 @@ final class BatchDefinitionsIT {
 
   @BeforeAll
   static void startNode() throws Exception {
-    node = LocalCluster.start(directory, 1);
+    node = LocalCluster.startInSqliteMode(directory, 1);
     node.awaitLeader(Duration.ofMinutes(5));
   }
 

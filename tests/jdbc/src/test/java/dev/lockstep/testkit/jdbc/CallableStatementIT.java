@@ -83,10 +83,10 @@ final class CallableStatementIT {
       assertThat(call.getString(1)).isEqualTo("2121");
     }
     try (ResultSet functions = connection.getMetaData().getFunctions(null, null, "twice")) {
-      for (String name : new String[] {"twice", "twice(text)"}) {
-        assertThat(functions.next()).isTrue();
-        assertThat(functions.getString("SPECIFIC_NAME")).isEqualTo(name);
-      }
+      assertThat(rows(functions, "SPECIFIC_NAME"))
+          .hasSize(2)
+          .doesNotHaveDuplicates()
+          .allMatch(name -> name.startsWith("twice_"));
     }
   }
 
@@ -187,7 +187,7 @@ final class CallableStatementIT {
             rows(
                 connection.prepareCall("SELECT * FROM account ORDER BY id").executeQuery(),
                 "balance"))
-        .containsExactly("101", "7");
+        .containsExactly("101.00", "7.00");
   }
 
   @Test
@@ -223,16 +223,16 @@ final class CallableStatementIT {
     DatabaseMetaData meta = connection.getMetaData();
     String[] columns = {"ORDINAL_POSITION", "COLUMN_NAME", "COLUMN_TYPE", "DATA_TYPE"};
 
-    assertThat(rows(meta.getProcedures(null, null, "P%"), "PROCEDURE_NAME", "REMARKS"))
+    assertThat(rows(meta.getProcedures(null, null, "p%"), "PROCEDURE_NAME", "REMARKS"))
         .containsExactly("pay Charges an account", "postpone null");
     assertThat(rows(meta.getProcedureColumns(null, "public", "postpone", null), columns))
         .containsExactly("1 note 4 12", "2 days 1 2003", "3 due 2 91");
     assertThat(rows(meta.getFunctions(null, null, "ab%"), "FUNCTION_NAME", "FUNCTION_TYPE"))
-        .containsExactly("above 2", "abs 1");
+        .containsExactly("above 2");
     assertThat(rows(meta.getFunctionColumns(null, null, "twice", "%"), columns))
         .containsExactly("0 returnValue 4 4", "1 n 1 4");
     assertThat(rows(meta.getFunctionColumns(null, null, "above", "%"), columns))
-        .containsExactly("1 low 1 2", "2 who 5 4");
+        .containsExactly("1 low 1 2", "2 who 3 4");
   }
 
   @Test

@@ -69,7 +69,7 @@ final class StandardModeMetaDataIT {
         "ALTER TABLE box ALTER COLUMN weight TYPE DECIMAL(8,1)",
         "ALTER TABLE box RENAME TO parcel");
 
-    assertThat(rows(meta.getTables(null, null, "PARCEL", null), "REMARKS"))
+    assertThat(rows(meta.getTables(null, null, "parcel", null), "REMARKS"))
         .containsExactly("It's sent");
     assertThat(rows(meta.getColumns(null, null, "parcel", null), "COLUMN_NAME", "REMARKS"))
         .containsExactly("id null", "weight In grams, (net", "note null");
@@ -164,9 +164,9 @@ final class StandardModeMetaDataIT {
 
         assertThat(rows(seen.getColumns(null, null, "pay", "a"), "REMARKS")).containsExactly("Net");
         assertThat(rows(seen.getIndexInfo(null, null, "pay", true, true), "INDEX_NAME"))
-            .containsExactly("once");
+            .containsExactly("once", "pay_pkey");
         assertThat(rows(seen.getPrimaryKeys(null, null, "pay"), "PK_NAME"))
-            .containsExactly("PK_pay");
+            .containsExactly("pay_pkey");
         ben.commit();
       }
     }
@@ -182,8 +182,8 @@ final class StandardModeMetaDataIT {
         "ALTER TABLE seat ADD CONSTRAINT added UNIQUE (next)");
 
     assertThat(rows(meta.getIndexInfo(null, null, "seat", true, true), "INDEX_NAME", "COLUMN_NAME"))
-        .containsExactly(
-            "added next", "place b", "place a", "seat_key code", "sqlite_autoindex_seat_2 a");
+        .containsExactlyInAnyOrder(
+            "added next", "place b", "place a", "seat_key code", "seat_a_key a");
     assertThat(rows(meta.getImportedKeys(null, null, "seat"), "FK_NAME", "PK_NAME"))
         .containsExactly("beside seat_key");
   }
