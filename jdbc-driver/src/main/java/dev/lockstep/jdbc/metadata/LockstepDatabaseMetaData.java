@@ -459,7 +459,13 @@ public sealed class LockstepDatabaseMetaData extends ConstantMetaData permits Po
   @Override
   public ResultSet getFunctions(String catalogName, String schemaPattern, String namePattern)
       throws SQLException {
-    return result(ResultShape.FUNCTIONS, List.of());
+    List<String> names =
+        isHere(catalogName, schemaPattern) ? catalog.functions(namePattern) : List.of();
+    return result(
+        ResultShape.FUNCTIONS,
+        names.stream()
+            .map(name -> row(null, SCHEMA, name, null, (long) functionNoTable, name))
+            .toList());
   }
 
   @Override

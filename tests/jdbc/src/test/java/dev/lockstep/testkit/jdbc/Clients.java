@@ -9,13 +9,16 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections of one test of certification. They are serializable, and are closed together. */
+/**
+ * The connections of one test of certification. They are serializable, go on after a failed
+ * statement, and are closed together.
+ */
 final class Clients implements AutoCloseable {
   private final String url;
   private final List<Connection> opened = new ArrayList<>();
 
   Clients(LocalCluster cluster) {
-    this.url = cluster.jdbcUrl() + "?isolation=serializable";
+    this.url = cluster.jdbcUrl() + "?isolation=serializable&autosave=always";
   }
 
   /** A new connection without autocommit, with URL properties as {@code name=value}. */

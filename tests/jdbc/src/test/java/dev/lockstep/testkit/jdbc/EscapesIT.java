@@ -154,7 +154,7 @@ final class EscapesIT {
 
   @BeforeAll
   static void startNode() throws Exception {
-    nodes = LocalCluster.start(directory, 1);
+    nodes = LocalCluster.startInSqliteMode(directory, 1);
     connection = DriverManager.getConnection(nodes.jdbcUrl());
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate("CREATE TABLE t(id INTEGER PRIMARY KEY, name TEXT)");

@@ -53,7 +53,8 @@ final class ForUpdateIT {
   @BeforeEach
   void makeJobs() throws SQLException {
     try (Connection connection =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = connection.createStatement()) {
       statement.execute("DROP TABLE IF EXISTS job");
       statement.execute("CREATE TABLE job (id INTEGER PRIMARY KEY, state TEXT DEFAULT 'new')");
@@ -70,7 +71,7 @@ final class ForUpdateIT {
 
   private static Connection transaction() throws SQLException {
     Connection connection =
-        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
     connection.setAutoCommit(false);
     return connection;
   }
@@ -228,7 +229,8 @@ final class ForUpdateIT {
         Connection other = transaction();
         Statement own = holder.createStatement();
         Connection autocommit =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement foreign = autocommit.createStatement()) {
       own.execute("UPDATE job SET state = 'done' WHERE id = 3");
       assertThat(stateOfFailure(holder, "UPDATE job SET id = 2 WHERE id = 1 RETURNING id"))
@@ -318,7 +320,8 @@ final class ForUpdateIT {
   void ownRowIsFoundAgainUnderAnotherRowid() throws SQLException {
     try (Connection consumer = transaction();
         Connection other =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement own = consumer.createStatement();
         Statement foreign = other.createStatement()) {
       own.execute("INSERT INTO job (state) VALUES ('mine')");
@@ -357,7 +360,8 @@ final class ForUpdateIT {
   @Test
   void consumersShareAThousandRowsWhileTheLeaderDies() throws Exception {
     try (Connection connection =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = connection.createStatement()) {
       statement.execute(
           "WITH RECURSIVE n (id) AS (VALUES (61) UNION ALL SELECT id + 1 FROM n WHERE id < 1000)"
@@ -480,7 +484,8 @@ final class ForUpdateIT {
     try (Connection holder = transaction();
         Connection other = transaction();
         Connection migration =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = migration.createStatement()) {
       finish(holder, 1);
       statement.execute("CREATE INDEX job_state ON job (state)");

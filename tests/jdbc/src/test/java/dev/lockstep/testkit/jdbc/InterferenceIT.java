@@ -56,7 +56,8 @@ final class InterferenceIT {
   @ValueSource(strings = {"autocommit", "read-only", "has read", "has written"})
   void cancelStopsAResultBetweenTwoFetches(String mode) throws SQLException {
     try (Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = connection.createStatement()) {
       connection.setReadOnly(mode.equals("read-only"));
       connection.setAutoCommit(mode.equals("autocommit"));
@@ -82,7 +83,8 @@ final class InterferenceIT {
   @Test
   void aConflictInABatchHasItsSqlStateAndNamesTheTransaction() throws SQLException {
     try (Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       statement.execute("SELECT n FROM counter");
@@ -119,7 +121,8 @@ final class InterferenceIT {
         () -> {
           List<String> errors = new ArrayList<>();
           try (Connection connection =
-                  DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+                  DriverManager.getConnection(
+                      cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
               Statement statement = connection.createStatement()) {
             statement.execute("UPDATE counter SET n = n");
             for (int round = 0; round < ROUNDS; round++) {
@@ -163,7 +166,8 @@ final class InterferenceIT {
 
   private static void execute(String sql) throws SQLException {
     try (Connection connection =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }

@@ -43,10 +43,10 @@ import java.util.Properties;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every method of JDBC's interfaces, called on a real node. */
 final class JdbcSurfaceIT {
@@ -76,9 +76,9 @@ final class JdbcSurfaceIT {
           Map.entry(Executor.class, (Executor) Runnable::run),
           Map.entry(SQLType.class, JDBCType.VARCHAR));
 
-  @TempDir static Path directory;
+  @TempDir Path directory;
 
-  private static LocalCluster node;
+  private LocalCluster node;
 
   private final List<String> wrong = new ArrayList<>();
   private final TreeSet<String> refused = new TreeSet<>();
@@ -88,9 +88,8 @@ final class JdbcSurfaceIT {
     T of(Connection connection) throws Exception;
   }
 
-  @BeforeAll
-  static void startNode() throws Exception {
-    node = LocalCluster.start(directory, 1);
+  private void startNode(boolean standardMode) throws Exception {
+    node = LocalCluster.start(directory, 1, config -> config.withStandardMode(standardMode));
     try (Connection connection = DriverManager.getConnection(node.jdbcUrl());
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t(a TEXT PRIMARY KEY, b)");
@@ -98,13 +97,15 @@ final class JdbcSurfaceIT {
     }
   }
 
-  @AfterAll
-  static void stopNode() {
+  @AfterEach
+  void stopNode() {
     node.close();
   }
 
-  @Test
-  void whatIsRefusedIsDocumentedAndNothingFailsInAnotherWay() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void whatIsRefusedIsDocumentedAndNothingFailsInAnotherWay(boolean standardMode) throws Exception {
+    startNode(standardMode);
     callAll(Connection.class, connection -> connection);
     callAll(
         Statement.class,
@@ -151,7 +152,7 @@ final class JdbcSurfaceIT {
         });
 
     assertThat(wrong).isEmpty();
-    assertThat(refused).containsExactlyElementsOf(documented());
+    assertThat(refused).containsExactlyElementsOf(documented(standardMode));
   }
 
   private static ResultSet resultSet(Connection connection) throws SQLException {
@@ -163,11 +164,12 @@ final class JdbcSurfaceIT {
     return result;
   }
 
-  private static TreeSet<String> documented() throws Exception {
+  private static TreeSet<String> documented(boolean standardMode) throws Exception {
     TreeSet<String> methods = new TreeSet<>();
-    List<String> lines = new ArrayList<>();
-    for (String page : List.of("reference/JDBC.md", "appendix/SQLITE-MODE.md")) {
-      lines.addAll(Files.readAllLines(Path.of("../../docs", page)));
+    List<String> lines =
+        new ArrayList<>(Files.readAllLines(Path.of("../../docs/reference/JDBC.md")));
+    if (!standardMode) {
+      lines.addAll(Files.readAllLines(Path.of("../../docs/appendix/SQLITE-MODE.md")));
     }
     for (String line : lines) {
       if (line.startsWith("| `") && line.contains(".")) {

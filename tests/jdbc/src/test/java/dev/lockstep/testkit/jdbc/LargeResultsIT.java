@@ -77,7 +77,8 @@ final class LargeResultsIT {
       connection.close();
     }
     connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable" + properties);
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?isolation=serializable&autosave=always" + properties);
     connection.setAutoCommit(false);
   }
 

@@ -48,7 +48,8 @@ final class NamedLockIT {
   }
 
   private static Connection connect() throws SQLException {
-    return DriverManager.getConnection(nodes.jdbcUrl() + "?failoverTimeout=60s");
+    return DriverManager.getConnection(
+        nodes.jdbcUrl() + "?failoverTimeout=60s&isolation=serializable&autosave=always");
   }
 
   private static long query(Connection connection, String sql) throws SQLException {

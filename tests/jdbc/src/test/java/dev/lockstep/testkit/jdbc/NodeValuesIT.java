@@ -62,7 +62,8 @@ final class NodeValuesIT {
   @BeforeEach
   void begin() throws SQLException {
     asAnother("UPDATE account SET balance = 100");
-    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+    connection =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     connection.setAutoCommit(false);
   }
 
@@ -231,7 +232,8 @@ final class NodeValuesIT {
     assertThat(first(writers)).isEqualTo(0);
     try (Connection other =
         DriverManager.getConnection(
-            cluster.jdbcUrl() + "?isolation=serializable&transactionMode=optimistic")) {
+            cluster.jdbcUrl()
+                + "?isolation=serializable&autosave=always&transactionMode=optimistic")) {
       other.setAutoCommit(false);
       first(other, WRITE);
       assertThat(first(writers)).isEqualTo(1);
@@ -243,7 +245,8 @@ final class NodeValuesIT {
   void theNextLeaderRefusesTheWriteToo() throws Exception {
     first(SYSTEM_JOIN);
     try (Connection other =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
       other.setAutoCommit(false);
       first(other, "SELECT balance, cot(balance) FROM account");
       String leader = cluster.awaitLeader(PATIENCE);
@@ -268,7 +271,8 @@ final class NodeValuesIT {
     connection.rollback();
 
     try (Connection other =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
       other.setAutoCommit(false);
       first(other, large);
       first(other, SYSTEM_JOIN);
@@ -302,7 +306,8 @@ final class NodeValuesIT {
 
   private static void asAnother(String sql) throws SQLException {
     try (Connection other =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable")) {
+        DriverManager.getConnection(
+            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
       first(other, sql);
     }
   }

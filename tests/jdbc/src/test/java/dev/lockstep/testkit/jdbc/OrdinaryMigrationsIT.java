@@ -45,9 +45,14 @@ class OrdinaryMigrationsIT {
     cluster.close();
   }
 
+  /** Many tests look at what a failed statement has left in its transaction. */
+  private String url() {
+    return cluster.jdbcUrl() + "?isolation=serializable&autosave=always&options=-c%20TimeZone=UTC";
+  }
+
   @BeforeEach
   void connect() throws SQLException {
-    sql = SqlSession.open(cluster.jdbcUrl());
+    sql = SqlSession.open(url());
     sql.dropAll();
     sql.run(
         """
@@ -76,7 +81,7 @@ class OrdinaryMigrationsIT {
     sql.run("ALTER TABLE artist ALTER COLUMN fee TYPE DECIMAL(6, 2)");
     assertThat(
             sql.query("SELECT id, fee = 9.56, teacher FROM artist INDEXED BY by_fee ORDER BY fee"))
-        .isEqualTo("1 1 2, 2 0 null");
+        .isEqualTo(isStandardMode() ? "1 t 2, 2 f null" : "1 1 2, 2 0 null");
     assertThat(sql.query("SELECT id, title FROM album")).isEqualTo("10 null, 20 null");
     assertThat(sql.query("INSERT INTO artist (name) VALUES ('Ella') RETURNING id")).isEqualTo("10");
     sql.run("DELETE FROM artist WHERE id = 2");
@@ -104,7 +109,7 @@ class OrdinaryMigrationsIT {
             sql.query(
                 "SELECT '[1]'::jsonb, '2026-03-01 10:00+02'::timestamptz, width_bucket(19.99, 0,"
                     + " 100, 9)"))
-        .isEqualTo("[1] 2026-03-01 08:00:00 2");
+        .isEqualTo("[1] 2026-03-01 08:00:00" + (isStandardMode() ? "+00 2" : " 2"));
   }
 
   @Test
@@ -144,7 +149,7 @@ class OrdinaryMigrationsIT {
     sql.assertRefused("ALTER TABLE artist ALTER id TYPE INT USING id + 1", "23503", "album");
     sql.assertRefused("ALTER TABLE album ALTER artist TYPE INT USING 7", "23503", "album");
     sql.assertRefused("ALTER TABLE artist ALTER fee TYPE INT USING max(id)", "42803", "max");
-    try (SqlSession other = SqlSession.open(cluster.jdbcUrl())) {
+    try (SqlSession other = SqlSession.open(url())) {
       other.run(write);
     }
     sql.assertRefused("ALTER TABLE artist ALTER fee TYPE TEXT USING \"fea\"", "42703", "fea");
@@ -224,7 +229,8 @@ class OrdinaryMigrationsIT {
         .hasSize(2)
         .doesNotHaveDuplicates()
         .allMatch(ref -> ref.version() == 4 && ref.variant() == 2);
-    assertThat(sql.query("SELECT rowid, created <= seen, n FROM album")).isEqualTo("5 1 1, 7 1 2");
+    assertThat(sql.query("SELECT rowid, created <= seen, n FROM album"))
+        .isEqualTo(isStandardMode() ? "5 t 1, 7 t 2" : "5 1 1, 7 1 2");
   }
 
   @Test
@@ -335,7 +341,7 @@ class OrdinaryMigrationsIT {
             "SELECT id FROM job WHERE worker IS NULL%s ORDER BY id LIMIT ?2 FOR UPDATE SKIP LOCKED"
                 .formatted(write.startsWith("WITH") ? "" : " AND due < now()"));
     assertThat(sql.query(claim, "a", 1)).isEqualTo("1");
-    try (SqlSession other = SqlSession.open(cluster.jdbcUrl())) {
+    try (SqlSession other = SqlSession.open(url())) {
       sql.run("BEGIN");
       other.run("BEGIN");
       assertThat(sql.query(claim, "b", 1)).isEqualTo("2");
@@ -454,7 +460,7 @@ class OrdinaryMigrationsIT {
       throws Exception {
     sql.run("CREATE TABLE p (id INTEGER PRIMARY KEY, n INT); CREATE TABLE c (p INT)");
     sql.run("CREATE VIEW v AS SELECT 1; CREATE SEQUENCE s");
-    try (SqlSession migration = SqlSession.open(cluster.jdbcUrl())) {
+    try (SqlSession migration = SqlSession.open(url())) {
       migration.run("BEGIN");
       migration.run(own);
       sql.run(others);

@@ -69,7 +69,7 @@ final class SameRowsIT {
 
   private Connection connect(boolean autoCommit) throws SQLException {
     Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     connection.setAutoCommit(autoCommit);
     return connection;
   }

@@ -54,7 +54,7 @@ final class SchemaErrorsIT {
 
   private static Connection connect() throws SQLException {
     return DriverManager.getConnection(
-        nodes.jdbcUrl() + "?isolation=serializable&failoverTimeout=60s");
+        nodes.jdbcUrl() + "?isolation=serializable&autosave=always&failoverTimeout=60s");
   }
 
   private static void assertState(ThrowingCallable call, String sqlState) {

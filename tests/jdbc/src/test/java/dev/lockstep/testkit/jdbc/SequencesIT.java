@@ -68,9 +68,12 @@ final class SequencesIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    autocommit = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
-    first = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
-    second = DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+    autocommit =
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
+    first =
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
+    second =
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
     first.setAutoCommit(false);
     second.setAutoCommit(false);
     execute(autocommit, "DROP TABLE IF EXISTS item");
@@ -223,7 +226,8 @@ final class SequencesIT {
 
     try (Work work = new Work(NEXT, List.of());
         Connection fresh =
-            DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable")) {
+            DriverManager.getConnection(
+                nodes.jdbcUrl() + "?isolation=serializable&autosave=always")) {
       seen.addAll(work.seen);
       for (Connection connection : List.of(autocommit, second, fresh, second, autocommit)) {
         seen.addAll(numbers(connection, NEXT));
@@ -512,7 +516,8 @@ final class SequencesIT {
       throws Exception {
     try (LocalCluster fresh = LocalCluster.start(data, 1);
         Connection connection =
-            DriverManager.getConnection(fresh.jdbcUrl() + "?isolation=serializable")) {
+            DriverManager.getConnection(
+                fresh.jdbcUrl() + "?isolation=serializable&autosave=always")) {
       connection.setAutoCommit(autoCommit);
       execute(connection, "CREATE SEQUENCE numbers");
       execute(connection, "CREATE TABLE item (name TEXT, id BIGINT DEFAULT nextval('numbers'))");

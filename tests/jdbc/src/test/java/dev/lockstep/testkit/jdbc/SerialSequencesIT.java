@@ -207,7 +207,7 @@ final class SerialSequencesIT {
 
   private static Connection connect(boolean autoCommit) throws SQLException {
     Connection connection =
-        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+        DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
     connection.setAutoCommit(autoCommit);
     return connection;
   }

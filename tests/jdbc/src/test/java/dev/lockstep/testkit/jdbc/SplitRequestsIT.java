@@ -25,7 +25,7 @@ final class SplitRequestsIT {
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
-    cluster = LocalCluster.start(directory, 1);
+    cluster = LocalCluster.startInSqliteMode(directory, 1);
     cluster.awaitLeader(Duration.ofMinutes(5));
     clients = new Clients(cluster);
     clients.autocommit("CREATE TABLE t (id INTEGER PRIMARY KEY); INSERT INTO t VALUES (1)");

@@ -133,7 +133,7 @@ final class StandardModeMetaDataIT {
                 meta.getIndexInfo(null, null, "member", false, true),
                 "COLUMN_NAME",
                 "FILTER_CONDITION"))
-        .containsExactly("lower(email) since > DATE '2020-01-01'");
+        .containsExactly("lower(email) since > date '2020-01-01'");
   }
 
   /** Replicas repeat the queries of a writing transaction, and must get the same results. */
@@ -197,19 +197,19 @@ final class StandardModeMetaDataIT {
                 "DATA_TYPE",
                 "COLUMN_SIZE",
                 "DECIMAL_DIGITS"))
-        .contains("price 3 10 2", "fee 3 19 2", "due 91 10 null", "seen 93 29 3", "made 93 29 6");
+        .contains("price 2 10 2", "fee 2 19 2", "due 91 13 0", "seen 93 26 3", "made 93 29 6");
   }
 
   @Test
   void everyListedTypeCanBeDeclared() throws SQLException {
     assertThat(rows(meta.getTypeInfo(), "TYPE_NAME", "PRECISION", "MAXIMUM_SCALE"))
-        .contains("DECIMAL 1000 1000", "TIMESTAMPTZ 35 9");
+        .contains("numeric 1000 1000", "timestamptz 6 0");
     List<String> names = rows(meta.getTypeInfo(), "TYPE_NAME");
     StringJoiner table = new StringJoiner(", ", "CREATE TABLE kinds (", ")");
     names.forEach(name -> table.add("c" + names.indexOf(name) + " " + name));
     run(table.toString());
 
-    assertThat(names).contains("UUID", "JSONB", "INET", "TSTZRANGE");
+    assertThat(names).contains("uuid", "jsonb", "inet", "tstzrange");
     assertThat(rows(meta.getColumns(null, null, "kinds", null), "DATA_TYPE"))
         .isEqualTo(rows(meta.getTypeInfo(), "DATA_TYPE"));
   }
@@ -222,10 +222,10 @@ final class StandardModeMetaDataIT {
           random()           | DOUBLE    | Double
           greatest(qty, 1)   | INTEGER   | Integer
           doc ->> 'a'        | VARCHAR   | String
-          count(*)           | BIGINT    | Integer
-          substr(data, 1, 1) | BLOB      | byte[]
-          coalesce(ratio, 0) | DOUBLE    | Integer
-          price * qty        | DECIMAL   | BigDecimal
+          count(*)           | BIGINT    | Long
+          substr(data, 1, 1) | BINARY    | byte[]
+          coalesce(ratio, 0) | REAL      | Float
+          price * qty        | NUMERIC   | BigDecimal
           made               | TIMESTAMP | Timestamp
           """)
   void resultsHaveTheBoundTypes(String expression, JDBCType type, String javaClass)

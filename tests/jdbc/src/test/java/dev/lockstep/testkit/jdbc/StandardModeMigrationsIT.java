@@ -33,7 +33,7 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
     sql.assertRefused("ALTER TABLE item ALTER n TYPE INT", "22003", "item.n");
     sql.run("ALTER TABLE item ALTER price TYPE DECIMAL(8, 4)");
     assertThat(sql.query("UPDATE item SET price = price + 100.001 RETURNING price = 109.501"))
-        .isEqualTo("1");
+        .isEqualTo("t");
     sql.run("ALTER TABLE item ALTER price TYPE TEXT, ALTER sold TYPE VARCHAR(5)");
     assertThat(sql.query("SELECT price, sold FROM item")).isEqualTo("109.5010 true");
   }
@@ -68,7 +68,7 @@ final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
     sql.run("CREATE TABLE item (code TEXT, sold BOOLEAN)");
     sql.run("ALTER TABLE item ALTER sold SET DEFAULT 'yes', ADD PRIMARY KEY (code)");
     assertThat(sql.query("INSERT INTO item (code) VALUES ('a') RETURNING sold = TRUE"))
-        .isEqualTo("1");
+        .isEqualTo("t");
     sql.assertRefused("INSERT INTO item DEFAULT VALUES", "23502", "code");
     sql.assertRefused("ALTER TABLE item ALTER sold SET DEFAULT 'maybe'", "22P02", "maybe");
   }

@@ -65,7 +65,8 @@ final class StreamingIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+    connection =
+        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     update("CREATE TABLE IF NOT EXISTS t (id INTEGER PRIMARY KEY, word TEXT)");
     update("DELETE FROM t");
     // A long write waits for followers that still apply a large commit of the test before.
@@ -128,7 +129,8 @@ final class StreamingIT {
     try (Statement statement = connection.createStatement()) {
       while (clients.size() <= NodeLimits.DEFAULT.workersMax()) {
         Connection client =
-            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+            DriverManager.getConnection(
+                cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
         clients.add(client);
         Statement halfRead = client.createStatement();
         halfRead.setFetchSize(100);
@@ -182,7 +184,8 @@ final class StreamingIT {
         assertThat(rows.getLong(1)).isEqualTo(read);
         if (read == 5_000) {
           try (Connection other =
-                  DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
+                  DriverManager.getConnection(
+                      cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
               Statement writer = other.createStatement()) {
             writer.executeUpdate("INSERT INTO t VALUES (1, 'other')");
           }
@@ -311,7 +314,8 @@ final class StreamingIT {
     try (LocalCluster strict = LocalCluster.start(own, 1, config -> config.withLimits(limits));
         Connection idle =
             DriverManager.getConnection(
-                strict.jdbcUrl() + "?isolation=serializable&connectTimeout=5m&loginTimeout=5m");
+                strict.jdbcUrl()
+                    + "?isolation=serializable&autosave=always&connectTimeout=5m&loginTimeout=5m");
         Statement statement = idle.createStatement()) {
       statement.setFetchSize(1_000);
       ResultSet rows = statement.executeQuery(LARGE);

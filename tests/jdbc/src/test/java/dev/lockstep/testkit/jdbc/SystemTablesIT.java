@@ -49,7 +49,7 @@ final class SystemTablesIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.startInSqliteMode(directory, 3);
     nodes.awaitLeader(PATIENCE);
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {

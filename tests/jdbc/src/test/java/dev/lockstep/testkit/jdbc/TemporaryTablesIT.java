@@ -40,7 +40,7 @@ final class TemporaryTablesIT {
         .until(
             () -> cluster.status(cluster.awaitLeader(PATIENCE)).values(),
             status -> status.get("format").equals(status.get("format.agreed")));
-    alice = DriverManager.getConnection(cluster.jdbcUrl());
+    alice = DriverManager.getConnection(cluster.jdbcUrl() + "?autosave=always");
     bob = DriverManager.getConnection(cluster.jdbcUrl());
     run(alice, "CREATE TABLE kept (n INT); CREATE FEED changes ON ALL TABLES KEEP 1 DAY");
     alice.setAutoCommit(false);

@@ -41,7 +41,7 @@ final class ToolsIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.start(directory, 3);
+    nodes = LocalCluster.startInSqliteMode(directory, 3);
     nodes.awaitLeader(Duration.ofSeconds(60));
     try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
         Statement statement = connection.createStatement()) {

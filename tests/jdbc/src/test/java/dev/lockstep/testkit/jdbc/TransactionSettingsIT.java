@@ -46,7 +46,8 @@ final class TransactionSettingsIT {
         LocalCluster.start(directory, 1, config -> config.withTransactions(brief))) {
       nodes.awaitLeader(PATIENCE);
       try (Connection connection =
-              DriverManager.getConnection(nodes.jdbcUrl() + "?isolation=serializable");
+              DriverManager.getConnection(
+                  nodes.jdbcUrl() + "?isolation=serializable&autosave=always");
           Statement statement = connection.createStatement()) {
         connection.setReadOnly(true);
         connection.setAutoCommit(false);
@@ -65,7 +66,8 @@ final class TransactionSettingsIT {
   void aStatementThatReturnsTooMuchIsNoStep() throws Exception {
     try (LocalCluster nodes = LocalCluster.start(directory, 1)) {
       nodes.awaitLeader(PATIENCE);
-      String url = nodes.jdbcUrl() + "?isolation=serializable&transactionResultSizeMax=1000";
+      String url =
+          nodes.jdbcUrl() + "?isolation=serializable&autosave=always&transactionResultSizeMax=1000";
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
@@ -106,7 +108,8 @@ final class TransactionSettingsIT {
     try (LocalCluster nodes =
         LocalCluster.start(directory, 1, config -> config.withTransactions(two))) {
       nodes.awaitLeader(PATIENCE);
-      String url = nodes.jdbcUrl() + "?isolation=serializable&transactionStepsMax=100";
+      String url =
+          nodes.jdbcUrl() + "?isolation=serializable&autosave=always&transactionStepsMax=100";
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY)");

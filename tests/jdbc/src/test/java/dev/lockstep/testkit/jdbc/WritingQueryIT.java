@@ -41,7 +41,8 @@ final class WritingQueryIT {
 
   @BeforeEach
   void createSchema() throws SQLException {
-    connection = DriverManager.getConnection(LOCKSTEP.jdbcUrl() + "?isolation=serializable");
+    connection =
+        DriverManager.getConnection(LOCKSTEP.jdbcUrl() + "?isolation=serializable&autosave=always");
     statement = connection.createStatement();
     statement.execute(SCHEMA);
   }
