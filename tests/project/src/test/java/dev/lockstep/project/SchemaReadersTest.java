@@ -42,7 +42,6 @@ final class SchemaReadersTest {
           // These classes write or recognise SQL that reads the schema when it runs.
           "DroppedObject",
           "Recompilation",
-          "ReleasedReplicas",
           "SchemaQuery",
           "TableDefinition",
           // Replicas execute this class.
