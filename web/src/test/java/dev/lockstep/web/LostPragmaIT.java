@@ -39,6 +39,7 @@ final class LostPragmaIT {
     port = TestPorts.open(cluster);
     new WebClient(port.uri()).attempt("CREATE USER admin SUPERUSER PASSWORD 'a'");
     admin = new WebClient(port.uri()).as("admin:a");
+    admin.run("ALTER DATABASE SET cascading_drop = on");
   }
 
   @AfterAll
@@ -100,7 +101,7 @@ final class LostPragmaIT {
   void refusedDropCannotBeCommitted() {
     client.run(OFF);
     try (ClientStream stream = client.stream()) {
-      stream.run("BEGIN");
+      stream.run("BEGIN", "DELETE FROM book WHERE rowid = 1");
 
       assertThat(stream.error(DROP)).endsWith("2BP01");
       assertThat(stream.error("COMMIT")).isNotEmpty();

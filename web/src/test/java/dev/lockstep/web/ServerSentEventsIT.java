@@ -151,7 +151,7 @@ final class ServerSentEventsIT {
       assertThat(admin.get(path).status()).as(path).isEqualTo(400);
     }
     for (String sql :
-        List.of("", "SELECT ?", "SELECT 1e999", "INSERT INTO t VALUES (1, ''); SELECT 1")) {
+        List.of("", "SELECT ?", "SELECT 1 / 0", "INSERT INTO t VALUES (1, ''); SELECT 1")) {
       assertThat(admin.post(QUERY, Map.of("sql", sql)).status()).as(sql).isEqualTo(400);
     }
     assertThat(admin.with("Last-Event-ID", "7").post(QUERY, Map.of("sql", "SELECT 1")).status())

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +106,7 @@ final class SqliteModeHttpIT {
   @Test
   void aWriteWhoseResultCannotBeSentSaysWhetherItWasApplied() {
     assertThat(stream.error("SELECT 1e999")).isEqualTo("SQLITE_ERROR 22003");
+    assertThat(client.post("events/query", Map.of("sql", "SELECT 1e999")).status()).isEqualTo(400);
     assertThat(stream.error("INSERT INTO t VALUES (1, 1) RETURNING 1e999"))
         .isEqualTo("APPLIED_RESULT_LOST 54L01");
 

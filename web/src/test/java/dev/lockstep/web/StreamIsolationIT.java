@@ -111,7 +111,9 @@ final class StreamIsolationIT {
 
   @Test
   void jsonTablesNeedNoRights() {
-    assertThat(reader.run("SELECT count(*) FROM jsonb_each('[1, 2]'), jsonb_tree('[1, 2]')"))
+    assertThat(
+            reader.run(
+                "SELECT count(*) FROM jsonb_each('{\"a\": 1, \"b\": 2}'), jsonb_tree('[1, 2]')"))
         .isEqualTo("6");
   }
 

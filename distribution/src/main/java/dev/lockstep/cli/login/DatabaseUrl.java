@@ -90,11 +90,6 @@ public final class DatabaseUrl {
     }
   }
 
-  public static boolean hasPostgresDialect(String given) {
-    return given.startsWith(PREFIX + "postgresql:")
-        || given.matches("(?i).*[?&]dialect=postgresql(15)?(&.*)?");
-  }
-
   public static boolean namesDatabase(String given) {
     return given.startsWith(PREFIX) || place(given).contains("/");
   }

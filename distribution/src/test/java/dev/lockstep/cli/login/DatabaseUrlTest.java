@@ -2,18 +2,10 @@ package dev.lockstep.cli.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DatabaseUrlTest {
-  @Test
-  void bothDialectsOfPostgresqlAreRecognised() {
-    assertThat(DatabaseUrl.hasPostgresDialect("db1/shop?dialect=postgresql15&user=a")).isTrue();
-    assertThat(DatabaseUrl.hasPostgresDialect("db1/shop?dialect=postgresql")).isTrue();
-    assertThat(DatabaseUrl.hasPostgresDialect("db1/shop?dialect=lockstep")).isFalse();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "db1:7400, jdbc:lockstep://db1:7400/shop",
