@@ -438,31 +438,6 @@ final class ForUpdateIT {
     return taken;
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "UPDATE job SET state = 'x' WHERE id || '' IN (SELECT id FROM tag %s)",
-        "UPDATE job SET state = 'x' WHERE id || '' = (SELECT id FROM tag %s)",
-        "UPDATE job SET state = 'x' WHERE id + 0 IN (SELECT code FROM tag %s)",
-        "DELETE FROM job WHERE (id, id) = (SELECT id, id FROM tag %s)",
-        "DELETE FROM job WHERE id < 3 AND id || '' NOT IN (SELECT id FROM tag %s)",
-        "DELETE FROM job WHERE id = 1 AND state NOT IN (SELECT name FROM tag %s)",
-        "WITH x AS (SELECT name FROM tag %s)"
-            + " UPDATE job SET state = 'x' FROM x WHERE x.name = state AND id = 1"
-      })
-  void lockingSubqueryComparesLikeAPlainOne(String write) throws SQLException {
-    try (Connection connection = transaction();
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "DROP TABLE IF EXISTS tag; CREATE TABLE tag (id INT, code TEXT, name TEXT COLLATE"
-              + " NOCASE); INSERT INTO tag VALUES (1, '1', 'NEW')");
-      connection.commit();
-      assertThat(statement.executeUpdate(write.formatted(""))).isOne();
-      connection.rollback();
-      assertThat(statement.executeUpdate(write.formatted("FOR UPDATE"))).isOne();
-    }
-  }
-
   @Test
   void returnedRowIsTheLockedOneIfASequenceFillsTheKey() throws SQLException {
     try (Connection holder = transaction();

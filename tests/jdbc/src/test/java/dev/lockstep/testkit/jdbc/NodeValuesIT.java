@@ -46,7 +46,7 @@ final class NodeValuesIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
+    cluster = LocalCluster.startInSqliteMode(directory, 3);
     asAnother(
         "CREATE TABLE account (id INTEGER PRIMARY KEY, balance INT);"
             + "INSERT INTO account VALUES (1, 100);"
@@ -62,8 +62,7 @@ final class NodeValuesIT {
   @BeforeEach
   void begin() throws SQLException {
     asAnother("UPDATE account SET balance = 100");
-    connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
+    connection = DriverManager.getConnection(cluster.jdbcUrl());
     connection.setAutoCommit(false);
   }
 
@@ -231,9 +230,7 @@ final class NodeValuesIT {
         "SELECT count(*) FROM account, lockstep.transactions WHERE mode = 'optimistic'";
     assertThat(first(writers)).isEqualTo(0);
     try (Connection other =
-        DriverManager.getConnection(
-            cluster.jdbcUrl()
-                + "?isolation=serializable&autosave=always&transactionMode=optimistic")) {
+        DriverManager.getConnection(cluster.jdbcUrl() + "?transactionMode=optimistic")) {
       other.setAutoCommit(false);
       first(other, WRITE);
       assertThat(first(writers)).isEqualTo(1);
@@ -244,9 +241,7 @@ final class NodeValuesIT {
   @Test
   void theNextLeaderRefusesTheWriteToo() throws Exception {
     first(SYSTEM_JOIN);
-    try (Connection other =
-        DriverManager.getConnection(
-            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
+    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
       other.setAutoCommit(false);
       first(other, "SELECT balance, cot(balance) FROM account");
       String leader = cluster.awaitLeader(PATIENCE);
@@ -270,9 +265,7 @@ final class NodeValuesIT {
     assertRefused(WRITE, "can only run plain queries");
     connection.rollback();
 
-    try (Connection other =
-        DriverManager.getConnection(
-            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
+    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
       other.setAutoCommit(false);
       first(other, large);
       first(other, SYSTEM_JOIN);
@@ -305,9 +298,7 @@ final class NodeValuesIT {
   }
 
   private static void asAnother(String sql) throws SQLException {
-    try (Connection other =
-        DriverManager.getConnection(
-            cluster.jdbcUrl() + "?isolation=serializable&autosave=always")) {
+    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
       first(other, sql);
     }
   }

@@ -49,7 +49,7 @@ final class TemporaryFilesIT {
     NodeLimits limits = NodeLimits.DEFAULT.withWork(work);
     cluster = LocalCluster.start(directory, nodes, config -> config.withLimits(limits));
     cluster.awaitLeader(PATIENCE);
-    session = SqlSession.open(cluster.jdbcUrl());
+    session = SqlSession.open(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     session.run(
         "CREATE TABLE t (id INTEGER PRIMARY KEY, note TEXT); CREATE TABLE copy (v)",
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000)"

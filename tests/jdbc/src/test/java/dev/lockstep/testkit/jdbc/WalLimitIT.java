@@ -39,8 +39,8 @@ final class WalLimitIT {
     NodeLimits limits = NodeLimits.DEFAULT.withWork(work).withCursorIdleMillis(600_000);
     cluster = LocalCluster.start(directory, 1, config -> config.withLimits(limits));
     cluster.awaitLeader(PATIENCE);
-    writer = SqlSession.open(cluster.jdbcUrl());
-    reader = SqlSession.open(cluster.jdbcUrl());
+    writer = SqlSession.open(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
+    reader = SqlSession.open(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     writer.run(
         "CREATE TABLE t AS SELECT 1 AS id",
         "CREATE TABLE large (id INTEGER PRIMARY KEY, v); INSERT INTO large VALUES (1, x'')");
