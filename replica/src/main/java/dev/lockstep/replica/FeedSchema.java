@@ -14,6 +14,7 @@ import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,12 +139,17 @@ record FeedSchema(
 
   /** Returns false without the right, and for a materialized view that is not populated. */
   private static boolean mayRead(Connection node, String table) throws SQLException {
+    // In PostgreSQL's kind, a failed statement aborts its transaction.
+    Savepoint before = node.getAutoCommit() ? null : node.setSavepoint();
     try (Statement statement = node.createStatement()) {
       statement.execute("SELECT * FROM main." + SqlNames.quoted(table) + " LIMIT 0");
       return true;
     } catch (SQLException e) {
       if (SqlState.INSUFFICIENT_PRIVILEGE.code().equals(e.getSQLState())
           || SqlState.NOT_IN_PREREQUISITE_STATE.code().equals(e.getSQLState())) {
+        if (before != null) {
+          node.rollback(before);
+        }
         return false;
       }
       throw e;

@@ -62,6 +62,8 @@ final class FeedSubscription implements AutoCloseable {
    */
   void start(boolean audit) throws SQLException, IOException {
     boolean unverified = audit || copy.readers() == null;
+    // The tables and the feed's end must come from one snapshot.
+    node.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
     node.setAutoCommit(false);
     readSchema();
     long end = ChangeFeed.endPosition(node, feedName);

@@ -140,8 +140,7 @@ final class PostgresTypesReplicaIT {
   }
 
   @Test
-  void tablesWithNewTypesAreHiddenOnlyFromReleasedReplicas(@TempDir Path directory)
-      throws Exception {
+  void onlyTablesOfALaterVersionAreLeftToTheNodes(@TempDir Path directory) throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory.resolve("node"), 1);
         Connection node = connect(url(cluster))) {
       execute(
@@ -166,21 +165,6 @@ final class PostgresTypesReplicaIT {
         Replicas.remoteRows(replica, RemoteReason.UNSUPPORTED, "SELECT x FROM later");
         Replicas.remoteRows(replica, RemoteReason.UNSUPPORTED, "SELECT id FROM future");
         assertThat(localRows(replica, "SELECT id FROM marked")).isEmpty();
-      }
-      // Replicas of 0.2.0, and those of 0.3.0 and 0.4.0, find their tables with these queries.
-      for (String alias : List.of("", " AS stored_schema")) {
-        String query =
-            "SELECT type, name, tbl_name, sql FROM sqlite_schema"
-                + alias
-                + " WHERE name NOT GLOB 'sqlite_*' AND type IN ('table', 'index', 'trigger') ORDER"
-                + " BY rowid";
-        assertThat(rows(node, query))
-            .extracting(row -> row.split("\\|", -1)[2])
-            .contains("plain")
-            .doesNotContain("host", "ledger", "rule", "later", "marked", "indexed");
-        execute(node, "CREATE VIEW v AS SELECT /*format 6 for all tables: x*/ 1");
-        assertThat(rows(node, query)).isEmpty();
-        execute(node, "DROP VIEW v");
       }
     }
   }

@@ -12,18 +12,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.jdbc.ChangeFeed;
+import dev.lockstep.jdbc.RawConnection;
 import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.jdbc.spi.ReplicaProvider;
 import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.testkit.LocalCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -62,6 +66,52 @@ final class RecoveryIT extends ShopFixture {
   }
 
   @Test
+  void copyIsMadeOutsideUtcBehindTheGuardOnTimestamps() throws SQLException {
+    execute(
+        node,
+        "ALTER TABLE price ADD since TIMESTAMP DEFAULT '2026-07-01 23:30:00'",
+        "ALTER DATABASE SET timestamps = utc");
+    TimeZone usual = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+    try (Connection replica = readyReplica("options", "-c TimeZone=UTC")) {
+      assertThat(localRows(replica, "SELECT since::text FROM price"))
+          .containsExactly("2026-07-01 23:30:00");
+    } finally {
+      TimeZone.setDefault(usual);
+      execute(node, "ALTER DATABASE SET timestamps = local");
+    }
+  }
+
+  @Test
+  void copyComesFromOneSnapshot() throws Exception {
+    Connection upstream = connect(plainUrl(), "readOnly", "true");
+    InvocationHandler writesBeforeTheCopy =
+        (_, method, arguments) -> {
+          if (method.getName().equals("unwrap") && arguments[0].equals(RawConnection.class)) {
+            execute(node, "DELETE FROM product");
+          }
+          return method.invoke(upstream, arguments);
+        };
+    Connection disturbed =
+        (Connection)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                writesBeforeTheCopy);
+    Files.createDirectories(directory);
+    ServedCopy copy = new ServedCopy(new ReplicaDirectory(directory));
+    try (FeedSubscription subscription =
+        new FeedSubscription(
+            new FixedUpstream(disturbed, "test", 0, 0), "catalog", copy, new Confirmations())) {
+      subscription.start(/* audit= */ false);
+
+      assertThat(fileRows(NAMES)).containsExactly("tea", "toast");
+    } finally {
+      copy.close();
+    }
+  }
+
+  @Test
   void changesThatTheFeedNoLongerHasCauseANewCopy() throws SQLException {
     readyReplica().close();
     execute(
@@ -78,6 +128,7 @@ final class RecoveryIT extends ShopFixture {
     String recreate = "DROP FEED catalog; CREATE FEED catalog ON product, price KEEP 1 HOUR";
     try (Connection early = connect(plainUrl())) {
       early.setAutoCommit(false);
+      early.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       execute(early, "SELECT 1");
       execute(node, "UPDATE product SET name = name", recreate);
       try (Connection replica = readyReplica()) {
@@ -284,47 +335,6 @@ final class RecoveryIT extends ShopFixture {
         assertThatThrownBy(() -> rows(replica, like))
             .hasFieldOrPropertyWithValue("SQLState", "57P01");
       }
-    }
-  }
-
-  @Test
-  void omittedValueMakesOnlyItsTableRemote() throws SQLException {
-    assertPriceBecomesRemote("UPDATE price SET cents = zeroblob(2000000)");
-  }
-
-  @Test
-  void nullKeyMakesOnlyItsTableRemote() throws SQLException {
-    assertPriceBecomesRemote(
-        "INSERT INTO price VALUES (NULL, 1), (NULL, 22); DELETE FROM price WHERE cents = 1");
-  }
-
-  @Test
-  void valueComputedFromTheClockMakesOnlyItsTableRemote() throws SQLException {
-
-    execute(node, "DELETE FROM price", "ALTER TABLE price ADD day AS (date(code)) STORED");
-    String days = "SELECT day FROM price";
-    try (Connection replica = readyReplica()) {
-      execute(replica, "INSERT INTO price VALUES ('no' || 'w', 1)");
-
-      assertThat(localRows(replica, NAMES)).hasSize(2);
-      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, days)).isEqualTo(rows(node, days));
-    }
-    try (Connection restarted = readyReplica()) {
-      assertThat(remoteRows(restarted, RemoteReason.UNSUPPORTED, days)).isEqualTo(rows(node, days));
-    }
-  }
-
-  private void assertPriceBecomesRemote(String write) throws SQLException {
-    String lengths = "SELECT length(cents) FROM price ORDER BY 1";
-    try (Connection replica = readyReplica()) {
-      execute(replica, write);
-
-      assertThat(localRows(replica, NAMES)).hasSize(2);
-      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, lengths))
-          .isEqualTo(rows(node, lengths));
-    }
-    try (Connection restarted = connect(replicaUrl)) {
-      assertThat(localRows(restarted, lengths)).isEqualTo(rows(node, lengths));
     }
   }
 

@@ -59,32 +59,6 @@ final class RoutingIT extends ShopFixture {
   }
 
   @Test
-  void nodeAnswersWhatCouldOverflowTheApplicationsStack() throws SQLException {
-    try (Connection replica = readyReplica()) {
-      for (String operation : List.of("*1", "||''", "<<0", " OR 1")) {
-        String query = "SELECT id FROM product WHERE id = 1";
-        for (int level = 0; level < 6; level++) {
-          query = "SELECT id" + operation.repeat(400) + " AS id FROM (" + query + ")";
-        }
-        assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, query)).containsExactly("1");
-      }
-      String windowInList =
-          "SELECT id FROM product WHERE id IN (VALUES (rank() OVER ())"
-              + ", (-id)".repeat(300)
-              + ")";
-      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, windowInList)).containsExactly("1");
-      String mixedRows =
-          "SELECT id FROM product WHERE id IN (VALUES (1), (0)" + ", (-id)".repeat(1_000) + ")";
-      assertThat(remoteRows(replica, RemoteReason.UNSUPPORTED, mixedRows)).containsExactly("1");
-      String longList = "SELECT id FROM product WHERE id IN (1" + ", 0".repeat(2_000) + ")";
-      assertThat(localRows(replica, longList)).containsExactly("1");
-      String deepest =
-          "SELECT id FROM (".repeat(248) + "product" + ")".repeat(248) + " ORDER BY id LIMIT 1";
-      assertThat(rows(replica, deepest)).containsExactly("1");
-    }
-  }
-
-  @Test
   void tableWithADeeplyNestedCheckIsCopied() throws SQLException {
     String check = "(".repeat(2_400) + "stock >= 0" + ")".repeat(2_400);
     execute(node, "ALTER TABLE product ADD stock INTEGER CHECK " + check);

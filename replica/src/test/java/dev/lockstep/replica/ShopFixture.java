@@ -34,7 +34,11 @@ abstract class ShopFixture {
   @BeforeAll
   void startNode(@TempDir Path data) throws Exception {
     clusterDirectory = data;
-    cluster = LocalCluster.start(data, 1);
+    cluster = LocalCluster.start(data, 1, config -> config.withStandardMode(isStandardMode()));
+  }
+
+  boolean isStandardMode() {
+    return true;
   }
 
   @AfterAll
