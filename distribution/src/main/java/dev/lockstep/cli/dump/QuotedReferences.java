@@ -19,20 +19,19 @@ import java.util.Set;
  */
 final class QuotedReferences {
   /** The spellings that each name has in PostgreSQL, by its lower case. */
-  private final Map<String, Set<String>> spellings = new HashMap<>();
+  private final Map<String, Set<String>> all = new HashMap<>();
+
+  private final Map<String, Set<String>> columns = new HashMap<>();
 
   QuotedReferences(DumpedSchema schema) throws SQLException {
     for (DumpedObject object : schema.all(Kind.TABLE, Kind.VIEW)) {
-      add(QualifiedName.localPart(object.postgresName()));
+      add(QualifiedName.localPart(object.postgresName()), all);
       if (object.model().kind() == Kind.TABLE) {
-        DumpedTable.read(object).columns().forEach(column -> add(column.name()));
+        DumpedTable.read(object).columns().forEach(column -> addColumn(column.name()));
       } else {
         addLabels(Words.of(object.written()));
       }
     }
-    spellings
-        .entrySet()
-        .removeIf(name -> name.getValue().size() > 1 || name.getValue().contains(name.getKey()));
   }
 
   /** Adds the list of columns and the aliases of a view. */
@@ -42,24 +41,32 @@ final class QuotedReferences {
       boolean isLabel =
           isQuery ? view.are(i - 1, "AS") : view.isSymbol(i - 1, '(') || view.isSymbol(i - 1, ',');
       if (isLabel && (view.is(i, SqlToken.Type.WORD) || view.is(i, SqlToken.Type.QUOTED))) {
-        add(PostgresText.folded(view.text(i, i + 1)));
+        addColumn(PostgresText.folded(view.text(i, i + 1)));
       }
       isQuery |= view.are(i, "AS");
     }
   }
 
-  private void add(String name) {
+  private void addColumn(String name) {
+    add(name, columns);
+    add(name, all);
+  }
+
+  private static void add(String name, Map<String, Set<String>> spellings) {
     spellings.computeIfAbsent(SqlNames.lower(name), _ -> new HashSet<>()).add(name);
   }
 
   /** Returns a statement with such quotes. A name that has several spellings stays as it is. */
   String in(String sql) {
-    if (spellings.isEmpty() || !(sql.startsWith("CREATE") || sql.startsWith("ALTER TABLE"))) {
-      return sql;
-    }
-    return NameTokens.quote(
-        sql,
-        name ->
-            spellings.getOrDefault(SqlNames.lower(name), Set.of()).stream().findAny().orElse(null));
+    return sql.startsWith("CREATE") || sql.startsWith("ALTER TABLE")
+        ? NameTokens.quote(
+            sql, name -> withCapitals(name, columns), name -> withCapitals(name, all))
+        : sql;
+  }
+
+  private static String withCapitals(String name, Map<String, Set<String>> spellings) {
+    String lower = SqlNames.lower(name);
+    Set<String> known = spellings.getOrDefault(lower, Set.of());
+    return known.size() == 1 && !known.contains(lower) ? known.iterator().next() : null;
   }
 }

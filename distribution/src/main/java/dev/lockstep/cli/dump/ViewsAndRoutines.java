@@ -132,9 +132,7 @@ final class ViewsAndRoutines {
   /** Returns a view's query. A star that SQLite runs as it is written has SQLite's columns. */
   private String queryOf(DumpedObject view) throws SQLException {
     String query = ((Definition.CreateView) view.tree()).query().span().in(view.written());
-    return MergedStars.count(view.stored()) < MergedStars.count(query)
-        ? query
-        : MergedStars.expand(query, snapshot.connection());
+    return MergedStars.likeStored(query, view.stored(), snapshot.connection());
   }
 
   private void writeMaterialized(DumpedObject view, String usedObstacle)

@@ -24,12 +24,14 @@ final class ImportCluster implements AutoCloseable {
   record Run(int exitCode, String out, String err) {}
 
   private final LocalCluster cluster;
+  private final boolean isStandardMode;
 
   ImportCluster(Path directory) throws Exception {
     this(directory, true);
   }
 
   ImportCluster(Path directory, boolean isStandardMode) throws Exception {
+    this.isStandardMode = isStandardMode;
     this.cluster = LocalCluster.start(directory, 1, node -> node.withStandardMode(isStandardMode));
     cluster.awaitLeader(LEADER_TIMEOUT);
   }
@@ -71,6 +73,13 @@ final class ImportCluster implements AutoCloseable {
   }
 
   void dropAll() throws SQLException {
+    if (isStandardMode) {
+      String schemas =
+          query(
+              "SELECT 'DROP SCHEMA ' || nspname || ' CASCADE' FROM pg_namespace WHERE nspname NOT"
+                  + " IN ('public', 'pg_catalog', 'information_schema', 'lockstep')");
+      execute(schemas.isEmpty() ? new String[0] : schemas.split("\\|"));
+    }
     List<String> statements = new ArrayList<>(List.of("PRAGMA foreign_keys = OFF"));
     String drops =
         query(

@@ -37,16 +37,21 @@ final class ImportCommandIT {
   @TempDir static Path shared;
   private static ImportCluster cluster;
 
+  /** Of SQLite's kind, whose columns take any value, and keep fewer digits. */
+  private static ImportCluster loose;
+
   @TempDir Path directory;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = new ImportCluster(shared);
+    cluster = new ImportCluster(shared.resolve("cluster"));
+    loose = new ImportCluster(shared.resolve("loose"), /* isStandardMode= */ false);
   }
 
   @AfterAll
   static void stop() {
     cluster.close();
+    loose.close();
   }
 
   @Test
@@ -187,46 +192,46 @@ final class ImportCommandIT {
 
   @Test
   void valuesOfASpreadsheetGetTheirColumnsTypes() throws Exception {
-    cluster.execute(
+    loose.execute(
         "CREATE TABLE v(id INTEGER PRIMARY KEY, price DECIMAL(10,2), born DATE, active BOOLEAN)");
     Path file = directory.resolve("v.csv");
     Files.writeString(
         file, "Prices;;;\nid;price;born;active\n1;1.234,56;31.12.2025;ja\n2;99,90;1.2.2026;nein\n");
 
-    ImportCluster.Run run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl());
+    ImportCluster.Run run = ImportCluster.run("import", file.toString(), loose.jdbcUrl());
 
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out()).contains("2 rows were imported into v (line 2 names the columns)");
-    assertThat(cluster.query("SELECT sum(price) FROM v WHERE born > '2025-12-30'"))
+    assertThat(loose.query("SELECT sum(price) FROM v WHERE born > '2025-12-30'"))
         .isEqualTo("1334.46");
-    assertThat(cluster.query("SELECT id FROM v WHERE active")).isEqualTo("1");
+    assertThat(loose.query("SELECT id FROM v WHERE active")).isEqualTo("1");
 
     Files.writeString(file, "id,price\n3,1\n4,$n/a\n");
-    run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl());
+    run = ImportCluster.run("import", file.toString(), loose.jdbcUrl());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err())
         .contains("v.csv:3:3: '$n/a' for column price (DECIMAL(10,2)) is not a number");
-    assertThat(cluster.query("SELECT count(*) FROM v")).isEqualTo("2");
-    run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl(), "--raw-values");
+    assertThat(loose.query("SELECT count(*) FROM v")).isEqualTo("2");
+    run = ImportCluster.run("import", file.toString(), loose.jdbcUrl(), "--raw-values");
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(cluster.query("SELECT price FROM v WHERE id = 4")).isEqualTo("$n/a");
-    cluster.execute("DROP TABLE v");
+    assertThat(loose.query("SELECT price FROM v WHERE id = 4")).isEqualTo("$n/a");
+    loose.execute("DROP TABLE v");
   }
 
   @Test
   void numberWithMoreDigitsThanItsColumnKeepsIsRefusedBeforeAnyRow() throws Exception {
-    cluster.execute("CREATE TABLE n(price DECIMAL(30,20))");
+    loose.execute("CREATE TABLE n(price DECIMAL(30,20))");
     Path file = directory.resolve("n.csv");
     Files.writeString(file, "price\n" + "1\n".repeat(6_000) + "0.12345678901234567890\n");
 
-    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
+    assertThat(ImportCluster.run("import", file.toString(), loose.jdbcUrl()).err())
         .contains("n.csv:6002:1: ", "has more digits than SQLite keeps", "--raw-values");
-    assertThat(cluster.query("SELECT count(*) FROM n")).isEqualTo("0");
+    assertThat(loose.query("SELECT count(*) FROM n")).isEqualTo("0");
     ImportCluster.Run run =
-        ImportCluster.run("import", file.toString(), cluster.jdbcUrl(), "--raw-values");
+        ImportCluster.run("import", file.toString(), loose.jdbcUrl(), "--raw-values");
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(cluster.query("SELECT count(*) FROM n WHERE price < 1")).isEqualTo("1");
-    cluster.execute("DROP TABLE n");
+    assertThat(loose.query("SELECT count(*) FROM n WHERE price < 1")).isEqualTo("1");
+    loose.execute("DROP TABLE n");
   }
 
   @Test

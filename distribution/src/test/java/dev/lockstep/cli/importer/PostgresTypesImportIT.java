@@ -171,7 +171,7 @@ CREATE VIEW v AS SELECT grid[1] AS g FROM t;
         .contains("integer[] became TEXT", "base types: digit", "view v: it computes with grid")
         .doesNotContain("citext became");
     assertThat(cluster.query("SELECT concat_ws(' ', grid, name, seen) FROM t WHERE name = 'éMILE'"))
-        .isEqualTo("{{1},{2}} Émile {\"2026-01-01 10:00:00\"}");
+        .isEqualTo("{{1},{2}} Émile {\"2026-01-01 10:00:00+00\"}");
     assertRefused(cluster, "UPDATE t SET d = 10", "23514");
     assertRefused(cluster, "UPDATE t SET d = -1", "23514");
   }
@@ -308,7 +308,7 @@ INSERT INTO t VALUES ('odd');
     assertThat(
             shell("json", "SELECT level, scores, photo, doc -> 'n' AS n FROM ticket WHERE id = 1"))
         .isEqualToIgnoringNewLines(
-            "[{\"level\":\"high\",\"scores\":\"{1,2}\",\"photo\":\"00ff5c\",\"n\":\"1.50\"}]");
+            "[{\"level\":\"high\",\"scores\":\"{1,2}\",\"photo\":\"\\\\x00ff5c\",\"n\":\"1.50\"}]");
   }
 
   private static void assertTicketsWork(ImportCluster cluster) throws SQLException {

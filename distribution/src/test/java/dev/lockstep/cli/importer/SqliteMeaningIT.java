@@ -82,12 +82,15 @@ final class SqliteMeaningIT {
           "INSERT INTO Track SELECT * FROM Track JOIN (SELECT 7 AS AlbumId) USING (AlbumId)");
     }
     Path file = ImportCluster.database(directory.resolve("music.db"), statements);
-    Path script = Files.writeString(directory.resolve("a.sql"), String.join(";\n", statements));
+    Path script =
+        Files.writeString(directory.resolve("a.sql"), String.join(";\n", statements) + ";");
 
     succeeded(cluster.load(form.equals("file") ? file : script));
 
     List<String> checks = new ArrayList<>();
-    checks.add("SELECT name FROM sqlite_schema WHERE name NOT GLOB '*lockstep*' ORDER BY 1");
+    checks.add(
+        "SELECT name FROM sqlite_schema WHERE name NOT GLOB 'sqlite*' AND name NOT GLOB 'lockstep*'"
+            + " ORDER BY 1");
     checks.add("SELECT name FROM pragma_table_info('album')");
     checks.add("SELECT * FROM track ORDER BY 1");
     for (int i = 0; i < QUERIES.size(); i++) {

@@ -1,10 +1,9 @@
--- Lockstep database dump, format 1, SQL mode standard
+-- Lockstep database dump, format 2, SQL mode standard
 -- Load it with: lockstep import FILE HOST:PORT/DATABASE
 --            or: psql -v ON_ERROR_STOP=1 -f FILE DATABASE
 
 \set postgresql on
 \set lockstep off
-\set lockstep_without_dialect off
 
 \if :postgresql
 SET client_encoding = 'UTF8';
@@ -14,6 +13,10 @@ SET TIME ZONE 'UTC';
 BEGIN;
 CREATE EXTENSION IF NOT EXISTS "btree_gist";
 CREATE EXTENSION IF NOT EXISTS "citext";
+\endif
+\if :lockstep
+ALTER DATABASE SET default_transaction_isolation = 'read committed';
+ALTER DATABASE SET timestamps = 'local';
 \endif
 
 CREATE TYPE "mood" AS ENUM ('sad', 'it''s ok', 'calm', 'glad');
@@ -31,6 +34,7 @@ CREATE SEQUENCE "from_zero" START WITH 0 MINVALUE 0;
 \if :lockstep
 CREATE SEQUENCE "from_zero" START WITH 0;
 \endif
+CREATE SEQUENCE "journal_line_seq";
 CREATE SEQUENCE "person_badge_seq";
 CREATE SEQUENCE "ticket" START WITH 1000 INCREMENT BY 50;
 CREATE SEQUENCE "unused" START WITH 7;
@@ -41,24 +45,24 @@ CREATE TABLE "album" (
   "title" VARCHAR(20),
   "added" TIMESTAMP,
   "liked" BOOLEAN DEFAULT false,
-  "twice" BIGINT GENERATED ALWAYS AS (AlbumId * 2) STORED,
+  "twice" BIGINT GENERATED ALWAYS AS (albumid * 2) STORED,
   "cover" BYTEA,
   "anything" TEXT,
   "noted" TEXT,
   "rating" REAL
 );
 \endif
-\if :lockstep_without_dialect
-CREATE TABLE Album (
-  AlbumId SERIAL PRIMARY KEY,
-  Title NVARCHAR(20) COLLATE NOCASE,
-  Added DATETIME,
-  Liked BOOLEAN DEFAULT false,
-  Twice BIGINT GENERATED ALWAYS AS (AlbumId * 2) VIRTUAL,
-  Cover BLOB,
-  Anything,
-  Noted TEXT DEFAULT (strftime('%Y', 'now')),
-  Rating REAL
+\if :lockstep
+CREATE TABLE "album" (
+  "albumid" SERIAL PRIMARY KEY,
+  "title" NVARCHAR(20) COLLATE nocase,
+  "added" DATETIME,
+  "liked" BOOLEAN DEFAULT false,
+  "twice" BIGINT GENERATED ALWAYS AS (albumid * 2) VIRTUAL,
+  "cover" BLOB,
+  "anything",
+  "noted" TEXT DEFAULT (strftime('%Y', 'now')),
+  "rating" REAL
 );
 \endif
 
@@ -88,9 +92,10 @@ CREATE TABLE "item" (
 ALTER SEQUENCE "item_id_seq" RENAME TO "old_item_id_seq";
 
 CREATE TABLE "journal" (
-  "line" SERIAL,
+  "line" INTEGER DEFAULT nextval('journal_line_seq') NOT NULL,
   "entry" TEXT
 );
+ALTER SEQUENCE "journal_line_seq" OWNED BY "journal"."line";
 
 CREATE TABLE "kinds" (
   "id" INT PRIMARY KEY,
@@ -309,11 +314,11 @@ ALTER TABLE "person" ADD FOREIGN KEY ("team") REFERENCES "team" ON DELETE CASCAD
 ALTER TABLE "sale" ADD FOREIGN KEY ("item") REFERENCES "item";
 ALTER TABLE "team" ADD CONSTRAINT "led" FOREIGN KEY ("captain") REFERENCES "person" ("id") DEFERRABLE INITIALLY DEFERRED;
 \if :lockstep
-CREATE FEED "changes" ON "Album" KEEP 2 DAYS;
+CREATE FEED "changes" ON "album" KEEP 2 DAYS;
 \endif
 
 CREATE FUNCTION twice(n INT) RETURNS INT
-LANGUAGE sql IMMUTABLE AS $$SELECT n * 2$$;
+LANGUAGE sql IMMUTABLE SET search_path TO 'public' AS $$SELECT n * 2$$;
 
 CREATE FUNCTION twice(t TEXT) RETURNS TEXT
 LANGUAGE sql AS $$SELECT t || t$$;
@@ -322,7 +327,7 @@ COMMENT ON FUNCTION "twice"(TEXT) IS 'Repeats';
 CREATE VIEW "daily" AS SELECT sold::date AS day, twice(qty) AS a_total, 'it''s' AS note FROM sale;
 
 CREATE FUNCTION days() RETURNS SETOF daily
-LANGUAGE sql STABLE AS $$SELECT * FROM daily$$;
+LANGUAGE sql STABLE SET search_path TO 'public' AS $$SELECT * FROM daily$$;
 
 CREATE VIEW "a_total" AS SELECT count(*)::int AS n FROM team, daily, days() AS d;
 
@@ -352,12 +357,7 @@ CREATE FUNCTION touch() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN NEW.touched := NEW.touched + 1; RETURN NEW; END $$;
 
-\if :postgresql
-CREATE VIEW "titles" AS SELECT Title AS AlbumTitle, count(*) FROM Album GROUP BY Title;
-\endif
-\if :lockstep_without_dialect
-CREATE VIEW Titles AS SELECT Title AS AlbumTitle, count(*) FROM Album GROUP BY Title;
-\endif
+CREATE VIEW "titles" AS SELECT title AS albumtitle, count(*) FROM album GROUP BY title;
 \if :lockstep
 INSERT INTO "titles_search" ("titles_search") VALUES ('rebuild');
 \endif

@@ -13,7 +13,7 @@ SET search_path = "app", public;
 CREATE TABLE Shelf (
   Weight INT CHECK (Weight > 0),
   PartNo SERIAL,
-  Sold TIMESTAMPTZ
+  Sold TIMESTAMPTZ CHECK (Sold::DATE > DATE '2026-01-01' + INTERVAL '1' DAY)
 );
 \endif
 

@@ -1,10 +1,9 @@
--- Lockstep database dump, format 1, SQL mode standard
+-- Lockstep database dump, format 2, SQL mode standard
 -- Load it with: lockstep import FILE HOST:PORT/DATABASE
 --            or: psql -v ON_ERROR_STOP=1 -f FILE DATABASE
 
 \set postgresql on
 \set lockstep off
-\set lockstep_without_dialect off
 
 \if :postgresql
 SET client_encoding = 'UTF8';
@@ -12,6 +11,10 @@ SET standard_conforming_strings = on;
 SET check_function_bodies = off;
 SET TIME ZONE 'UTC';
 BEGIN;
+\endif
+\if :lockstep
+ALTER DATABASE SET default_transaction_isolation = 'read committed';
+ALTER DATABASE SET timestamps = 'local';
 \endif
 CREATE SCHEMA "billing";
 CREATE SCHEMA "Old Books";

@@ -33,7 +33,8 @@ public final class MergedStars extends TreeWalker<SQLException> {
   /** A column of a FROM clause. Its table is null if only the name must be written. */
   private record Column(String table, String name) {
     String sql() {
-      return (table == null ? "" : SqlNames.quoted(table) + ".") + SqlNames.quoted(name);
+      String quoted = SqlNames.quoted(name);
+      return (table == null ? quoted + " AS " : SqlNames.quoted(table) + ".") + quoted;
     }
   }
 
@@ -54,7 +55,7 @@ public final class MergedStars extends TreeWalker<SQLException> {
   }
 
   /** Returns the statement with SQLite's columns in place of such stars. */
-  public static String expand(String sql, Connection database) throws SQLException {
+  static String expand(String sql, Connection database) throws SQLException {
     StatementTree tree = MERGES.matcher(sql).find() ? SqliteMeaning.parse(sql) : null;
     if (tree == null) {
       return sql;
@@ -62,6 +63,12 @@ public final class MergedStars extends TreeWalker<SQLException> {
     MergedStars stars = new MergedStars(sql, database);
     stars.statement(tree);
     return stars.text.current();
+  }
+
+  /** Expands the stars of a written text, unless its stored form has given them another order. */
+  public static String likeStored(String written, String stored, Connection database)
+      throws SQLException {
+    return count(stored) < count(written) ? written : expand(written, database);
   }
 
   /** Returns how many such stars a statement has. */

@@ -24,8 +24,13 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
 
   private final Words words;
 
-  /** Where the functions and built-in words begin, which are folded too. */
+  /**
+   * Where the functions, the types of literals and the built-in words begin, which are folded too.
+   */
   private final Set<Integer> others = new HashSet<>();
+
+  /** Where the references to columns end. */
+  private final Set<Integer> columns = new HashSet<>();
 
   private NameTokens(Words words) {
     this.words = words;
@@ -33,15 +38,19 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
 
   /** Returns the statement with quotes around the names that have capitals. */
   static String quoteCapitals(String sql) {
-    return quote(sql, name -> name.equals(SqlNames.lower(name)) ? null : name);
+    UnaryOperator<String> ifCapitals = name -> name.equals(SqlNames.lower(name)) ? null : name;
+    return quote(sql, ifCapitals, ifCapitals);
   }
 
   /**
    * Returns the statement with quotes around some names.
    *
-   * @param spelling gives the name to write in quotes, or null to leave it
+   * @param ofColumn gives the name to write in quotes for a column in an expression, or null to
+   *     leave it
+   * @param ofOther does so for any other name
    */
-  public static String quote(String sql, UnaryOperator<String> spelling) {
+  public static String quote(
+      String sql, UnaryOperator<String> ofColumn, UnaryOperator<String> ofOther) {
     Words words = new Words(sql, ClientTokens.of(sql));
     StatementTree tree = SqliteMeaning.parse(sql);
     // The parser folds exactly the names, so they are the words that do not stay in upper case.
@@ -57,7 +66,8 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
       boolean isName =
           !upper.regionMatches(token.start(), folded, token.start(), token.end() - token.start())
               && !names.others.contains(token.start())
-              && !(i > 0 && words.are(i - 1, "COLLATE"));
+              && !(i > 0 && words.isOneOf(i - 1, "COLLATE", "USING"));
+      UnaryOperator<String> spelling = names.columns.contains(token.end()) ? ofColumn : ofOther;
       String name = isName ? spelling.apply(words.unquoted(i)) : null;
       return name == null ? null : SqlNames.quoted(name);
     });
@@ -66,11 +76,22 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
   @Override
   public void expression(Expression node) {
     super.expression(node);
+    if (node.form() == Expression.Form.COLUMN) {
+      columns.add(node.span().end());
+    }
+    int start = node.span().start();
+    boolean beginsWithName =
+        switch (node.form()) {
+          case COLUMN, STAR ->
+              !BUILT_IN
+                  .matcher(node.qualifier() == null ? node.name() : node.qualifier())
+                  .matches();
+          default -> !node.operands().isEmpty() && node.operand(0).span().start() == start;
+        };
     if (node.form() == Expression.Form.CALL) {
       skipFunction(node.span().firstToken(words.tokens()));
-    } else if (node.form() == Expression.Form.COLUMN
-        && BUILT_IN.matcher(node.qualifier() == null ? node.name() : node.qualifier()).matches()) {
-      others.add(node.span().start());
+    } else if (!beginsWithName) {
+      others.add(start);
     }
   }
 

@@ -12,6 +12,7 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,11 @@ final class ResultLabels extends TreeWalker<RuntimeException> {
   private ResultLabels() {}
 
   static String pin(String sql) {
+    return pin(sql, _ -> true);
+  }
+
+  /** Pins only the labels that pass a test. */
+  static String pin(String sql, Predicate<String> isWanted) {
     StatementTree tree = SqliteMeaning.parse(sql);
     if (tree == null) {
       return sql;
@@ -42,6 +48,7 @@ final class ResultLabels extends TreeWalker<RuntimeException> {
     found.sources.stream()
         .flatMap(found::unnamed)
         .map(QueryTree.Output::span)
+        .filter(span -> isWanted.test(span.in(sql)))
         // A result may contain others, which must be replaced first.
         .sorted(Comparator.comparingInt(Span::end))
         .forEach(span ->

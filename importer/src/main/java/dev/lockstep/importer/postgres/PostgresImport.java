@@ -78,6 +78,8 @@ public final class PostgresImport {
   public String run() throws IOException, SQLException, ImportException {
     // A schema that is named after the user would otherwise hide public.
     connection.setSchema(QualifiedName.PUBLIC);
+    // Otherwise any change of the catalog, even new statistics, could abort the rehearsal.
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     try (largeObjects;
         Staging staging = new Staging(connection)) {
       // Rows may precede those that they refer to, and tables are dropped in any order.

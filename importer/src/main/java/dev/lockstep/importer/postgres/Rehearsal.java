@@ -123,7 +123,8 @@ final class Rehearsal {
     // A sequence cannot be dropped while a default uses it.
     drops.sort(
         Comparator.comparing(drop -> drop.peek(1).is("SEQUENCE") || drop.contains("SCHEMA")));
-    String count = "SELECT count(*) FROM sqlite_schema AS stored_schema";
+    String count =
+        "SELECT count(*) FROM sqlite_schema AS stored_schema WHERE name NOT GLOB 'sqlite_*'";
     List<String> before = FirstColumn.of(trial.connection(), count);
     for (DumpTokens drop : drops) {
       try {

@@ -59,6 +59,11 @@ public final class DatabaseCopy {
   /** Whether a table or index calls a routine, so that the routines must come before the tables. */
   private boolean hasEarlyRoutines;
 
+  /**
+   * By their labels, the stored forms of the definitions that a backup has as they were written.
+   */
+  private final Map<String, String> storedForms = new HashMap<>();
+
   private boolean isStandardTarget;
 
   /** Whether the source is a backup of a database of PostgreSQL's kind. */
@@ -182,21 +187,31 @@ public final class DatabaseCopy {
     Map<String, String> callers = ExportedTexts.ofCallers(source);
     for (int i = 0; i < definitions.size(); i++) {
       SchemaObject each = definitions.get(i);
-      String sql = QualifiedText.unambiguous(SqliteGrouping.explicit(each.sql()));
       String text = callers.get(each.sql());
-      hasEarlyRoutines |= text != null && (each.isTable() || each.isIndex());
+      String sql =
+          QualifiedText.unambiguous(text != null ? text : SqliteGrouping.explicit(each.sql()));
       if (text != null) {
-        sql = QualifiedText.unambiguous(text);
-      } else if (each.isTable() || each.isIndex()) {
-        // The others read tables, and so must wait until the target has those.
-        sql = SqliteMeaning.of(sql, target);
+        storedForms.put(each.label(), each.sql());
       }
-      definitions.set(
-          i,
-          text != null || each.isTable() || each.isIndex()
-              ? each.translated(sql)
-              : SchemaObject.of(each.type(), each.name(), each.table(), sql));
+      if (each.isTable() || each.isIndex()) {
+        hasEarlyRoutines |= text != null;
+        // The others read tables, and so must wait until the target has those.
+        definitions.set(i, each.translated(meant(each, sql, target)));
+      } else {
+        definitions.set(
+            i,
+            text != null
+                ? each.translated(sql)
+                : SchemaObject.of(each.type(), each.name(), each.table(), sql));
+      }
     }
+  }
+
+  private String meant(SchemaObject definition, String sql, Connection target) throws SQLException {
+    String stored = storedForms.get(definition.label());
+    return stored == null
+        ? SqliteMeaning.of(sql, target)
+        : SqliteMeaning.likeStored(sql, stored, target);
   }
 
   private boolean isEarly(SchemaObject definition) {
@@ -322,7 +337,7 @@ public final class DatabaseCopy {
       UtcKeys.execute(
           statement,
           isStandardTarget && definition.hasQuery()
-              ? SqliteMeaning.of(part, statement.getConnection())
+              ? meant(definition, part, statement.getConnection())
               : part);
     }
   }
