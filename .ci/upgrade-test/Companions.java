@@ -1,3 +1,4 @@
+import dev.lockstep.jdbc.spi.RemoteReason;
 import dev.lockstep.replica.ReplicaStatus;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +36,11 @@ final class Companions implements AutoCloseable {
       """;
   private static final String ALL = "SELECT * FROM sample ORDER BY id";
   private static final String COMPUTED =
-      "SELECT born + 7 AS due, moment::date AS day, price / 3 AS third FROM sample ORDER BY id";
+      "SELECT born + 7 AS due, price / 3 AS third FROM sample ORDER BY id";
+
+  /** A replica leaves this query to the nodes, because it needs the session's zone. */
+  private static final String DAY = "SELECT moment::date AS day FROM sample";
+
   private static final String PIPELINE =
       """
       {"requests": [{"type": "execute", "stmt": {"sql": "%s"}}, {"type": "close"}]}
@@ -99,7 +104,12 @@ final class Companions implements AutoCloseable {
           long before = ReplicaStatus.of(replica).orElseThrow().localReads();
           rows.clear();
           rows.addAll(Rows.of(replica, query));
-          return ReplicaStatus.of(replica).orElseThrow().localReads() > before;
+          ReplicaStatus status = ReplicaStatus.of(replica).orElseThrow();
+          if (status.remoteReads().getOrDefault(RemoteReason.UNSUPPORTED, 0L) > 0
+              || status.remoteReads().getOrDefault(RemoteReason.ERROR, 0L) > 0) {
+            throw new AssertionError("the replica cannot answer " + query + ": " + status);
+          }
+          return status.localReads() > before;
         });
     return rows;
   }
@@ -107,7 +117,7 @@ final class Companions implements AutoCloseable {
   /** Asks the web port of a node that still runs the release. */
   void checkWebPort(String stage, String node) throws Exception {
     String write = "UPDATE sample SET flag = true RETURNING id, flag, moment";
-    for (String sql : List.of(ALL, COMPUTED, write)) {
+    for (String sql : List.of(ALL, COMPUTED, DAY, write)) {
       expectAsBefore("HTTP with the dialect: " + sql, post(node, sql, true));
     }
     // Without the dialect, only stored values stay: expressions get PostgreSQL's SQL.

@@ -165,16 +165,18 @@ final class DatabaseStatementsIT {
   @Test
   void databasesAreCatalogs() throws Exception {
     try (Connection own = DriverManager.getConnection(billing);
-        Connection old = DriverManager.getConnection(first)) {
+        Connection old = DriverManager.getConnection(first);
+Connection ofSqlite = DriverManager.getConnection(in(first, "plain"))) {
       run(own, "CREATE TABLE invoice (n INTEGER)");
       DatabaseMetaData meta = own.getMetaData();
 
       assertThat(run(own, "SELECT {fn DATABASE()}")).containsExactly("billing");
-      assertThat(own.getCatalog()).isNull();
+      assertThat(own.getCatalog()).isEqualTo("billing");
       assertThat(column(meta.getCatalogs())).containsSubsequence("billing", "plain", "shop");
       assertThat(column(meta.getTables("billing", null, "invoice", null))).hasSize(1);
       assertThat(column(meta.getTables("plain", null, "invoice", null))).isEmpty();
-      own.setCatalog("billing");
+      assertThat(ofSqlite.getCatalog()).isNull();
+own.setCatalog("billing");
       old.setCatalog("ignored");
       assertFails("0AL01", () -> old.setCatalog("billing"));
     }
