@@ -58,6 +58,7 @@ final class Companions implements AutoCloseable {
   private final Connection replica;
   private final KafkaTask kafka;
   private int replicas;
+  private boolean hasDiffered;
 
   Companions(Cluster cluster, String url, Path work) throws Exception {
     this.cluster = cluster;
@@ -166,10 +167,17 @@ final class Companions implements AutoCloseable {
   }
 
   private void report(String what) {
-    if (!differences.isEmpty()) {
-      throw new AssertionError(what + ":\n" + String.join("\n", differences));
+    Progress.print(what + ": " + (differences.isEmpty() ? "the same answers" : "DIFFERENT ANSWERS"));
+    differences.forEach(System.out::println);
+    hasDiffered |= !differences.isEmpty();
+    differences.clear();
+  }
+
+  /** Fails only at the end, so that one run shows all differences. */
+  void requireSameAnswers() {
+    if (hasDiffered) {
+      throw new AssertionError("some answers have changed: see above");
     }
-    Progress.print(what + ": the same answers");
   }
 
   @Override

@@ -41,7 +41,7 @@ final class KafkaTask implements AutoCloseable {
           for (SourceRecord record : records == null ? List.<SourceRecord>of() : records) {
             if (record.value() instanceof Struct value
                 && value.schema().field("after") != null
-                && value.getStruct("after") != null) {
+                && List.of("r", "c").contains(value.getString("op"))) {
               rows.add(record.topic() + " " + record.key() + describe(value.getStruct("after")));
             }
           }

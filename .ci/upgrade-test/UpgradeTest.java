@@ -77,6 +77,7 @@ public final class UpgradeTest {
     companions.checkReplicaAndKafka("after the failover");
  application.checkCopy(cluster.url(companions.dumpAndImport(oldHome)));
  restores.checkAll();
+    companions.requireSameAnswers();
   }
 
   private void upgrade(String node) throws Exception {
