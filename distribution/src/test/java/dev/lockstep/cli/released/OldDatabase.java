@@ -3,6 +3,7 @@ package dev.lockstep.cli.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.lockstep.server.node.admin.AdminClient;
 import java.io.IOException;
@@ -51,9 +52,9 @@ record OldDatabase(ReleasedFile file, String url) {
   /** Runs the checks of the file's scripts, which change rows. */
   void verifyObjects(Connection connection, UnaryOperator<String> spelling)
       throws IOException, SQLException {
-    for (Check check : file.checks()) {
-      check.withSql(spelling.apply(check.sql())).verify(connection);
-    }
+    assertAll(
+        file.checks().stream()
+            .map(check -> () -> check.withSql(spelling.apply(check.sql())).verify(connection)));
     assertThat(Check.run(connection, "PRAGMA integrity_check")).containsExactly("ok");
   }
 
@@ -65,9 +66,9 @@ record OldDatabase(ReleasedFile file, String url) {
 
   /** Checks what the migration has made of definitions that were written without a dialect. */
   void verifyMigratedDefinitions() throws IOException, SQLException {
-    try (Connection connection = connect()) {
-      for (Check check : file.has("plain") ? Check.allOf("migrated") : List.<Check>of()) {
-        check.verify(connection);
+    if (file.has("plain")) {
+      try (Connection connection = connect()) {
+        assertAll(Check.allOf("migrated").stream().map(check -> () -> check.verify(connection)));
       }
     }
   }

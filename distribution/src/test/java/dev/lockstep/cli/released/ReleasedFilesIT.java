@@ -231,8 +231,8 @@ final class ReleasedFilesIT {
         .singleElement()
         .asString()
         .contains("INTEGER PRIMARY KEY AUTOINCREMENT");
-    assertThatThrownBy(() -> run("ALTER TABLE item ALTER price TYPE DECIMAL(10,3)"))
-        .hasMessageMatching("(?s).*view \\w+ depends.*");
+    assertThatThrownBy(() -> run("ALTER TABLE maker ALTER title TYPE INT USING 1"))
+        .hasMessageContaining("view offer depends");
   }
 
   @Tag("slow")

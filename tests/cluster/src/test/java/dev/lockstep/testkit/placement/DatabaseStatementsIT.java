@@ -166,7 +166,7 @@ final class DatabaseStatementsIT {
   void databasesAreCatalogs() throws Exception {
     try (Connection own = DriverManager.getConnection(billing);
         Connection old = DriverManager.getConnection(first);
-Connection ofSqlite = DriverManager.getConnection(in(first, "plain"))) {
+        Connection ofSqlite = DriverManager.getConnection(in(first, "plain"))) {
       run(own, "CREATE TABLE invoice (n INTEGER)");
       DatabaseMetaData meta = own.getMetaData();
 
@@ -176,7 +176,7 @@ Connection ofSqlite = DriverManager.getConnection(in(first, "plain"))) {
       assertThat(column(meta.getTables("billing", null, "invoice", null))).hasSize(1);
       assertThat(column(meta.getTables("plain", null, "invoice", null))).isEmpty();
       assertThat(ofSqlite.getCatalog()).isNull();
-own.setCatalog("billing");
+      own.setCatalog("billing");
       old.setCatalog("ignored");
       assertFails("0AL01", () -> old.setCatalog("billing"));
     }
