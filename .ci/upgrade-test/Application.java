@@ -6,14 +6,12 @@ import jakarta.persistence.Table;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.DriverPropertyInfo;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,10 +82,10 @@ final class Application implements AutoCloseable {
   }
 
   String url() {
- return url;
-}
+    return url;
+  }
 
- void start() throws Exception {
+  void start() throws Exception {
     Connection autocommit = connect(url);
     Progress.print("driver " + autocommit.getMetaData().getDriverVersion() + " at " + url);
     execute(
@@ -102,7 +100,7 @@ final class Application implements AutoCloseable {
     Connection batch = connect(url);
     start("batch", token -> insertBatch(batch, token));
     for (String each : List.of(url, url, plainUrl)) {
- Connection connection = connect(each);
+      Connection connection = connect(each);
       connection.setAutoCommit(false);
       start(TRANSACTION, token -> countAndInsert(connection, token));
     }
@@ -115,29 +113,27 @@ final class Application implements AutoCloseable {
     start(
         "hibernate",
         token ->
-            hibernate.inTransaction(
-                session -> {
-                  session.persist(new Entry(token, 1));
-                  session.persist(new Entry(token, 2));
-                }));
+            hibernate.inTransaction(session -> {
+              session.persist(new Entry(token, 1));
+              session.persist(new Entry(token, 2));
+            }));
   }
 
   private void start(String name, Write write) {
     AtomicLong acknowledged = new AtomicLong();
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              while (!stopped) {
-                String token = tokens.next(name);
-                if (attempt(write, token)) {
-                  acknowledged.incrementAndGet();
-                } else {
-                  tokens.rolledBack(token);
-                }
-                Thread.sleep(PAUSE_MILLIS);
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          while (!stopped) {
+            String token = tokens.next(name);
+            if (attempt(write, token)) {
+              acknowledged.incrementAndGet();
+            } else {
+              tokens.rolledBack(token);
+            }
+            Thread.sleep(PAUSE_MILLIS);
+          }
+          return null;
+        });
     writers.add(new Writer(name, acknowledged, task));
     new Thread(task, name).start();
   }
@@ -287,7 +283,7 @@ final class Application implements AutoCloseable {
   }
 
   private Connection connect(String to) throws SQLException {
- Connection connection = DriverManager.getConnection(to);
+    Connection connection = DriverManager.getConnection(to);
     resources.add(connection);
     return connection;
   }

@@ -34,7 +34,7 @@ final class Cluster implements AutoCloseable {
   /** How many restored clusters have been started. */
   private int restored;
 
- private boolean hasWebPorts;
+  private boolean hasWebPorts;
 
   Cluster(Path work, int firstPort, Path commandHome) {
     this.work = work;
@@ -44,11 +44,11 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Lets the nodes that start from now on open a web port, which the oldest releases lack. */
- void openWebPorts() {
- hasWebPorts = true;
- }
+  void openWebPorts() {
+    hasWebPorts = true;
+  }
 
- String url() {
+  String url() {
     return url(DATABASE);
   }
 
@@ -66,7 +66,7 @@ final class Cluster implements AutoCloseable {
     for (String node : NODES) {
       requireFree(port(node));
       requireFree(peerPort(node));
-requireFree(webPort(node));
+      requireFree(webPort(node));
     }
     for (String node : NODES) {
       launch(node, home);
@@ -95,22 +95,24 @@ requireFree(webPort(node));
         NODES.stream()
             .map(each -> each + "=" + HOST + ":" + peerPort(each) + ":" + port(each))
             .collect(Collectors.joining(","));
-    List<String> arguments = new ArrayList<>(List.of(
-            "start",
-            "--cluster=upgrade",
-            "--members=" + members,
-            "--database=" + DATABASE,
-            "--node=" + node,
-            "--data=" + work.resolve(node),
-            "--archive=" + archive(),
-            // New nodes then start from the snapshots of old ones, and old nodes get theirs.
-            "--snapshot-entries=200",
-            // On a busy machine, a shorter timeout causes one election after another.
-            "--election-timeout-millis=3000"));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "start",
+                "--cluster=upgrade",
+                "--members=" + members,
+                "--database=" + DATABASE,
+                "--node=" + node,
+                "--data=" + work.resolve(node),
+                "--archive=" + archive(),
+                // New nodes then start from the snapshots of old ones, and old nodes get theirs.
+                "--snapshot-entries=200",
+                // On a busy machine, a shorter timeout causes one election after another.
+                "--election-timeout-millis=3000"));
     if (hasWebPorts) {
- arguments.add("--web-port=" + webPort(node));
- }
- launch(node, program(home, arguments.toArray(String[]::new)));
+      arguments.add("--web-port=" + webPort(node));
+    }
+    launch(node, program(home, arguments.toArray(String[]::new)));
   }
 
   private void launch(String node, ProcessBuilder program) throws IOException {
@@ -244,12 +246,11 @@ requireFree(webPort(node));
   }
 
   private void requireAlive() {
-    processes.forEach(
-        (node, process) -> {
-          if (!process.isAlive()) {
-            throw new AssertionError(node + " has ended with code " + process.exitValue());
-          }
-        });
+    processes.forEach((node, process) -> {
+      if (!process.isAlive()) {
+        throw new AssertionError(node + " has ended with code " + process.exitValue());
+      }
+    });
   }
 
   private Result run(Path home, String... arguments) throws Exception {

@@ -167,7 +167,8 @@ final class Companions implements AutoCloseable {
   }
 
   private void report(String what) {
-    Progress.print(what + ": " + (differences.isEmpty() ? "the same answers" : "DIFFERENT ANSWERS"));
+    Progress.print(
+        what + ": " + (differences.isEmpty() ? "the same answers" : "DIFFERENT ANSWERS"));
     differences.forEach(System.out::println);
     hasDiffered |= !differences.isEmpty();
     differences.clear();
@@ -183,9 +184,9 @@ final class Companions implements AutoCloseable {
   @Override
   public void close() throws SQLException {
     try (http;
- kafka;
- writer) {
- replica.close();
- }
+        kafka;
+        writer) {
+      replica.close();
+    }
   }
 }

@@ -75,7 +75,11 @@ public final class FullStopTest {
   private static void checkRows(Cluster cluster, List<String> rows) throws Exception {
     String output = cluster.sql(cluster.url(), CONTENT).output();
     List<String> served =
-        output.lines().map(line -> line.replace('|', ' ').strip()).filter(line -> line.matches("\\d+ t\\d+ .*")).toList();
+        output
+            .lines()
+            .map(line -> line.replace('|', ' ').strip())
+            .filter(line -> line.matches("\\d+ t\\d+ .*"))
+            .toList();
     if (rows.size() != ROWS || !served.equals(rows)) {
       throw new AssertionError("the rows have changed: " + output);
     }

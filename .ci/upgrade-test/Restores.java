@@ -33,12 +33,11 @@ final class Restores {
   void addMoment(String name) throws Exception {
     List<String> source = new ArrayList<>(List.of("--archive=" + cluster.archive()));
     Set<String> acknowledged =
-        application.pauseFor(
-            () -> {
-              Thread.sleep(MARGIN_MILLIS);
-              source.add("--to-time=" + Instant.now().truncatedTo(ChronoUnit.MILLIS));
-              Thread.sleep(MARGIN_MILLIS);
-            });
+        application.pauseFor(() -> {
+          Thread.sleep(MARGIN_MILLIS);
+          source.add("--to-time=" + Instant.now().truncatedTo(ChronoUnit.MILLIS));
+          Thread.sleep(MARGIN_MILLIS);
+        });
     restores.add(new Restore("the archive " + name, source, acknowledged));
   }
 

@@ -71,13 +71,12 @@ final class Tokens {
       }
     }
     List<String> faults = new ArrayList<>();
-    wanted.forEach(
-        (token, parts) -> {
-          List<Integer> found = stored.getOrDefault(token, List.of());
-          if (!found.equals(parts)) {
-            faults.add(token + " has the parts " + found + " instead of " + parts);
-          }
-        });
+    wanted.forEach((token, parts) -> {
+      List<Integer> found = stored.getOrDefault(token, List.of());
+      if (!found.equals(parts)) {
+        faults.add(token + " has the parts " + found + " instead of " + parts);
+      }
+    });
     if (!faults.isEmpty()) {
       throw new AssertionError(
           faults.size() + " wrong writes: " + faults.stream().limit(FAULTS_SHOWN_MAX).toList());

@@ -4,18 +4,19 @@ import java.util.logging.Logger;
 
 /**
  * Upgrades a cluster node by node under load. After each step the application writes and migrates,
- * and the rows, the replicas and the {@link Companions} are checked. At the end, the new version restores a backup and the
- * archive. {@code .ci/upgrade} starts this program.
+ * and the rows, the replicas and the {@link Companions} are checked. At the end, the new version
+ * restores a backup and the archive. {@code .ci/upgrade} starts this program.
  */
 public final class UpgradeTest {
   private final Cluster cluster;
   private final Application application;
   private final Companions companions;
- private final Restores restores;
+  private final Restores restores;
   private final Path newHome;
 
-  private UpgradeTest(Cluster cluster, Application application, Companions companions, Path newHome) {
- this.companions = companions;
+  private UpgradeTest(
+      Cluster cluster, Application application, Companions companions, Path newHome) {
+    this.companions = companions;
     this.cluster = cluster;
     this.application = application;
     this.restores = new Restores(cluster, application);
@@ -30,28 +31,31 @@ public final class UpgradeTest {
     // The libraries log each conflict. Other errors reach this class as exceptions.
     Logger.getLogger("").setLevel(Level.OFF);
     System.setProperty("slf4j.internal.verbosity", "ERROR");
-    Progress.runAndExit(arguments[0], () -> {
-      try (Cluster cluster = new Cluster(work, Integer.parseInt(arguments[3]), newHome)) {
-        Progress.print("from " + cluster.versionOf(oldHome));
-        Progress.print("to " + cluster.versionOf(newHome));
-        cluster.openWebPorts();
-        cluster.found(oldHome);
-        Await.until("the release's data format", cluster::hasNewFormat);
-        try (Application application = new Application(cluster.url(), work);
-            Companions companions = new Companions(cluster, application.url(), work)) {
-          application.start();
-          if (Boolean.parseBoolean(arguments[4])) {
-            application.corrupt();
+    Progress.runAndExit(
+        arguments[0],
+        () -> {
+          try (Cluster cluster = new Cluster(work, Integer.parseInt(arguments[3]), newHome)) {
+            Progress.print("from " + cluster.versionOf(oldHome));
+            Progress.print("to " + cluster.versionOf(newHome));
+            cluster.openWebPorts();
+            cluster.found(oldHome);
+            Await.until("the release's data format", cluster::hasNewFormat);
+            try (Application application = new Application(cluster.url(), work);
+                Companions companions = new Companions(cluster, application.url(), work)) {
+              application.start();
+              if (Boolean.parseBoolean(arguments[4])) {
+                application.corrupt();
+              }
+              new UpgradeTest(cluster, application, companions, newHome)
+                  .run(oldHome, work.resolve("backup.db"));
+            }
           }
-          new UpgradeTest(cluster, application, companions, newHome).run(oldHome, work.resolve("backup.db"));
-        }
-      }
-    });
+        });
   }
 
   private void run(Path oldHome, Path backup) throws Exception {
     checkWithLeader("n3", "three old nodes");
- companions.checkWebPort("an old leader", "n3");
+    companions.checkWebPort("an old leader", "n3");
     restores.addBackup(oldHome, backup);
     application.awaitWrites();
     restores.addMoment("before the upgrade");
@@ -59,7 +63,7 @@ public final class UpgradeTest {
     checkWithLeader("n3", "an old leader and one new follower");
     checkWithLeader("n1", "a new leader and two old followers");
     companions.checkWebPort("a new leader", "n3");
- restores.addMoment("during the upgrade");
+    restores.addMoment("during the upgrade");
     upgrade("n2");
     checkWithLeader("n1", "a new leader and one old follower");
     upgrade("n3");
@@ -75,8 +79,8 @@ public final class UpgradeTest {
     cluster.verify();
     Progress.print(application.check());
     companions.checkReplicaAndKafka("after the failover");
- application.checkCopy(cluster.url(companions.dumpAndImport(oldHome)));
- restores.checkAll();
+    application.checkCopy(cluster.url(companions.dumpAndImport(oldHome)));
+    restores.checkAll();
     companions.requireSameAnswers();
   }
 
@@ -101,6 +105,6 @@ public final class UpgradeTest {
     String counts = application.check();
     cluster.verify();
     Progress.print(stage + ": " + counts);
- companions.checkReplicaAndKafka(stage);
+    companions.checkReplicaAndKafka(stage);
   }
 }
