@@ -77,6 +77,20 @@ final class LockstepFlywayDatabase extends Database<LockstepFlywayConnection> {
   }
 
   /**
+   * Adds the offset to {@code installed_on}, a text in UTC, which PostgreSQL's kind would read as
+   * local time. In a table that Flyway's module for PostgreSQL has created, it is local time.
+   */
+  @Override
+  public String getSelectStatement(Table table) {
+    String select = super.getSelectStatement(table);
+    String column = quote("installed_on");
+    String withOffset =
+        "concat(%1$s, CASE WHEN pg_typeof(%1$s)::text = 'text' THEN '+00' END) AS %1$s"
+            .formatted(column);
+    return getMainConnection().hasSchemas() ? select.replace(column, withOffset) : select;
+  }
+
+  /**
    * Returns the user name, or an empty string if there is none, because the history table's column
    * does not allow NULL.
    */

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.util.TimeZone;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,38 @@ final class FlywayPostgresScriptsIT {
           statement.executeQuery("SELECT 1 FROM pg_class WHERE relname = 'note_a'")) {
         assertThat(row.next()).isTrue();
       }
+    }
+  }
+
+  @Test
+  void timeOfAMigrationIsRightOutsideUtc(@TempDir Path data, @TempDir Path scripts)
+      throws Exception {
+    Files.writeString(scripts.resolve("V1__note.sql"), "CREATE TABLE note (a INT);");
+    TimeZone home = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+    try (LocalCluster node = LocalCluster.start(data, 1);
+        Connection connection = DriverManager.getConnection(node.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      Flyway flyway =
+          Flyway.configure()
+              .dataSource(node.jdbcUrl(), null, null)
+              .locations("filesystem:" + scripts)
+              .load();
+      flyway.migrate();
+
+      statement.execute(
+          "UPDATE flyway_schema_history SET installed_on = '2026-01-02 03:04:05.678'");
+      assertThat(flyway.info().current().getInstalledOn().toInstant())
+          .isEqualTo("2026-01-02T03:04:05.678Z");
+
+      // The column as Flyway's module for PostgreSQL declares it.
+      statement.execute(
+          "ALTER TABLE flyway_schema_history DROP installed_on, ADD installed_on timestamp DEFAULT"
+              + " '2026-01-02 12:00'");
+      assertThat(flyway.info().current().getInstalledOn().toInstant())
+          .isEqualTo("2026-01-02T03:00:00Z");
+    } finally {
+      TimeZone.setDefault(home);
     }
   }
 }
