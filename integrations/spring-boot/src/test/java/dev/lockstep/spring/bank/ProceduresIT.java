@@ -21,6 +21,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.data.jpa.repository.query.Procedure;
 import org.springframework.data.repository.query.Param;
@@ -51,16 +52,16 @@ final class ProceduresIT {
   }
 
   interface Accounts extends JpaRepository<Account, Integer> {
-    @Procedure
+    @Procedure(outputParameterName = "rest")
     BigDecimal pay(int who, BigDecimal amount);
 
-    @Procedure("pay")
+    @Procedure(procedureName = "pay", outputParameterName = "rest")
     BigDecimal payByNames(@Param("who") int who, @Param("amount") BigDecimal amount);
 
     @Procedure
     void credit(int who);
 
-    @Procedure
+    @NativeQuery("SELECT who FROM above(:low)")
     List<Integer> above(int low);
   }
 

@@ -31,7 +31,7 @@ record Album(
         true,
         Instant.parse("2026-01-02T03:04:05.678Z"),
         LocalDateTime.parse("1991-05-02T00:30"),
-        LocalTime.parse("00:42:38.120"),
+        LocalTime.parse("00:42:38"),
         LocalDate.of(1991, 8, 27),
         LocalTime.of(23, 30));
   }

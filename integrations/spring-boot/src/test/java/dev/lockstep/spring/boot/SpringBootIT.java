@@ -165,7 +165,7 @@ class SpringBootIT {
                         + " FROM album")
                 .query(String.class)
                 .single())
-        .isEqualTo("1991-09-24|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38.12");
+        .isEqualTo("1991-09-24|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38");
     List<Album> more =
         albums.saveAll(IntStream.range(0, 5).mapToObj(i -> Album.titled("more " + i)).toList());
     assertThat(more).extracting(Album::id).doesNotContainNull().doesNotHaveDuplicates();

@@ -3,7 +3,6 @@ package dev.lockstep.spring.library;
 import dev.lockstep.spring.library.Library.Book;
 import java.time.LocalDate;
 import java.util.List;
-import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.relational.core.sql.LockMode;
@@ -19,7 +18,7 @@ interface Books extends ListCrudRepository<Book, Long>, ListPagingAndSortingRepo
   Book findForReadByTitle(String title);
 
   @Lock(LockMode.PESSIMISTIC_WRITE)
-  Page<Book> findForWriteByTitleNotNull(Pageable page);
+  List<Book> findForWriteByTitleNotNull(Pageable page);
 
   @Query("SELECT id FROM book FOR UPDATE NOWAIT")
   List<Long> lockAllAtOnce();

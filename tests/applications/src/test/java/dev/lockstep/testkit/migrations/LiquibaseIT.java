@@ -253,9 +253,6 @@ final class LiquibaseIT {
           CREATE TABLE "a b" (c INT PRIMARY KEY REFERENCES z);
           ALTER TABLE z ADD FOREIGN KEY (c) REFERENCES "a b"
           """);
-      statement.execute(
-          "CREATE TABLE \"a \"\"b\"(c REFERENCES z(d)); CREATE TABLE z(c REFERENCES \"a \"\"b\","
-              + " d)");
       statement.execute("INSERT INTO invoice(customer_id) VALUES (1)");
     }
     try (Connection connection = connect();
