@@ -13,6 +13,7 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.TransactionRequest.Resume;
 import dev.lockstep.server.access.LoginOptions;
 import dev.lockstep.server.query.Caller;
+import dev.lockstep.server.query.OutdatedDump;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
@@ -155,6 +156,9 @@ final class DatabaseConversation implements Conversation {
       return;
     }
     Failure refusal = calls.refusal(request.message());
+    if (refusal == null && request.message() instanceof Execute execute) {
+      refusal = OutdatedDump.refusal(hello, execute);
+    }
     if (refusal != null) {
       calls.refused(request.message());
       request.answer(refusal);

@@ -155,9 +155,15 @@ public final class ClientTraits {
             "the node cannot use the session's time zone; use RESET TIME ZONE");
   }
 
-  /** Returns the zone for the values of a request, or null in SQLite's kind, which has none. */
+  /**
+   * Returns the zone for the values of a request, or null if the session names none. Such a client
+   * reads a TIMESTAMP as an instant in UTC, so what it binds must be stored like that too.
+   */
   SessionZone zone(SessionSettings changed) {
-    return isPostgresql() ? new SessionZone(session(changed).zone()) : null;
+    SessionContext session = session(changed);
+    return isPostgresql() && session.settings().get(SessionSettings.TIME_ZONE) != null
+        ? new SessionZone(session.zone())
+        : null;
   }
 
   /** Returns the whole session of a request whose settings have no {@link #refusal}. */
