@@ -43,9 +43,6 @@ public final class ClientTraits {
 
   private final SessionContext first;
 
-  /** The zone of SQLite's modifier {@code localtime}; null for UTC. */
-  private final ZoneOffsets localtime;
-
   /** Most requests have the settings of the one before. */
   private volatile Resolved latest;
 
@@ -65,12 +62,10 @@ public final class ClientTraits {
                 caller.kind() == Caller.Kind.ANYBODY ? ANONYMOUS : caller.user(),
                 SettingFunction.VERSION,
                 database.options().productVersion()));
-    this.localtime = text == null ? null : ZoneOffsets.parse(text);
-    SessionSettings settings = SessionSettings.ofProperties(hello.properties()).with(ofTheNode);
-    // A session that names no zone is in UTC.
     this.first =
         new SessionContext(
-            settings.get(SessionSettings.TIME_ZONE) == null ? null : localtime, settings);
+            text == null ? null : ZoneOffsets.parse(text),
+            SessionSettings.ofProperties(hello.properties()).with(ofTheNode));
     this.latest = new Resolved(SessionSettings.NONE, first);
   }
 
@@ -168,13 +163,6 @@ public final class ClientTraits {
 
   /** Returns the whole session of a request whose settings have no {@link #refusal}. */
   SessionContext session(SessionSettings changed) {
-    SessionContext session = resolved(changed);
-    return localtime == null || isPostgresql()
-        ? session
-        : new SessionContext(localtime, session.settings());
-  }
-
-  private SessionContext resolved(SessionSettings changed) {
     if (changed.isEmpty()) {
       return first;
     }

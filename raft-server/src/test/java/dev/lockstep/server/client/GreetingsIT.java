@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,8 +44,7 @@ final class GreetingsIT {
   private static final Hello CURRENT = hello(7, ZONED, Map.of());
 
   // What the driver of 0.5.0 sends without a dialect, with postgresql, and with postgresql15.
-  private static final Hello PLAIN =
-      hello(6, Map.of(ZoneOffsets.PROPERTY, ZoneOffsets.of(ZoneOffset.UTC).toText()), Map.of());
+  private static final Hello PLAIN = hello(6, Map.of(), Map.of());
   private static final Hello DIALECT = hello(6, ZONED, Map.of("dialect", "postgresql"));
   private static final Hello DIALECT_15 =
       hello(

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BrokenLocksIT extends RowLocksFixture {
   /** Begins a transaction that has locked the parent, found no child, and added one. */
   private Connection withOnlyChild() throws SQLException {
-    Connection first = begin(NEW);
+    Connection first = begin(PLAIN);
     run(first, TOUCH);
     assertThat(run(first, CHILDREN)).isEqualTo("0");
     run(first, CHILD);
@@ -70,7 +70,7 @@ final class BrokenLocksIT extends RowLocksFixture {
           """)
   void whatDoesNotWaitForTheLockBreaksIt(String level, boolean autoCommit, String statements)
       throws SQLException {
-    String url = level.equals("serializable") ? SERIALIZABLE : NEW;
+    String url = level.equals("serializable") ? SERIALIZABLE : PLAIN;
     Connection passer = autoCommit ? connect(url) : begin(url);
     List<String> parts = List.of(statements.formatted(CHILD).split("; "));
     // A serializable FOR UPDATE would wait for the row, but keeps no writer from it.
@@ -78,7 +78,7 @@ final class BrokenLocksIT extends RowLocksFixture {
     for (String part : parts.subList(0, early)) {
       run(passer, part);
     }
-    Connection first = begin(NEW);
+    Connection first = begin(PLAIN);
     run(first, "UPDATE item SET n = 0 WHERE id = 1");
     run(first, CHILDREN);
 
@@ -95,7 +95,7 @@ final class BrokenLocksIT extends RowLocksFixture {
   @ParameterizedTest
   @ValueSource(strings = {"LOCK TABLE item, job", "DO $$ BEGIN LOCK item, job; END $$"})
   void readerSeesNoChangeOfItsLockedTables(String lock) throws SQLException {
-    Connection reader = begin(NEW);
+    Connection reader = begin(PLAIN);
     run(reader, lock);
     run(reader, "SELECT sum(n) FROM item");
 
@@ -105,9 +105,9 @@ final class BrokenLocksIT extends RowLocksFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {NEW, RELEASED})
-  void callThatPicksAnotherRowAtItsCommitBreaksItsLock(String dialect) throws SQLException {
-    Connection caller = begin(dialect);
+  @ValueSource(strings = {PLAIN, CERTIFIED})
+  void callThatPicksAnotherRowAtItsCommitBreaksItsLock(String properties) throws SQLException {
+    Connection caller = begin(properties);
     run(caller, "CALL urgent()");
     run(auto, "UPDATE item SET n = 0 WHERE id = 1");
     Connection first = withOnlyChild();
@@ -131,7 +131,7 @@ final class BrokenLocksIT extends RowLocksFixture {
   void deadlockMakesBothCertify() throws Exception {
     String touchSecond = "UPDATE item SET n = n WHERE id = 2";
     Connection first = withOnlyChild();
-    Connection second = begin(NEW);
+    Connection second = begin(PLAIN);
     run(second, touchSecond);
 
     Future<String> one = waiting(first, touchSecond);
@@ -170,7 +170,7 @@ final class BrokenLocksIT extends RowLocksFixture {
       strings = {"DELETE FROM note", "DELETE FROM note WHERE 1 = 1", "UPDATE note SET n = 1"})
   void certifiedWriteOfAnEmptyTableConflictsOnlyWithANewRow(String write) throws SQLException {
     run(auto, "DELETE FROM note");
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, write);
     run(user, "LOCK TABLE line");
     assertThat(outcome(user, "commit")).isEqualTo("ok");
@@ -187,7 +187,7 @@ final class BrokenLocksIT extends RowLocksFixture {
   @ValueSource(strings = {"job.id = 2", "job.id = 1 AND priority = 9"})
   void certifiedJoinThatFindsNothingConflictsOnlyWithANewRow(String condition) throws SQLException {
     String write = "UPDATE job SET priority = n FROM item WHERE item.id = 1 AND " + condition;
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, write);
     run(user, "LOCK TABLE line");
     assertThat(outcome(user, "commit")).isEqualTo("ok");
@@ -203,7 +203,7 @@ final class BrokenLocksIT extends RowLocksFixture {
   @ParameterizedTest
   @ValueSource(strings = {"n = ?", "id = -?"})
   void writeThatReturnsAParameterCommits(String condition) throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     try (PreparedStatement write =
         user.prepareStatement("UPDATE item SET n = 0 WHERE " + condition + " RETURNING ?")) {
       write.setInt(1, 10);
@@ -221,7 +221,7 @@ final class BrokenLocksIT extends RowLocksFixture {
         "WITH drawn AS (%s) UPDATE item SET n = 0 FROM drawn WHERE item.id = drawn.id"
       })
   void writeThatJoinsRandomRowsCommits(String write) throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, "SELECT pg_advisory_xact_lock(1)");
     run(user, write.formatted("SELECT id FROM item ORDER BY random() LIMIT 5"));
 
@@ -236,7 +236,7 @@ final class BrokenLocksIT extends RowLocksFixture {
         "UPDATE tag SET n = (SELECT n FROM item WHERE id = 1)"
       })
   void copiedValueThatWasReadCannotChangeAtTheCommit(String copy) throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, copy);
     run(user, "SELECT sum(n) FROM tag");
 
@@ -247,7 +247,7 @@ final class BrokenLocksIT extends RowLocksFixture {
 
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, "UPDATE note SET n = 1 WHERE n = 0");
 
     run(connect(SERIALIZABLE), "DELETE FROM note; INSERT INTO note VALUES ('other', 0)");
@@ -259,9 +259,9 @@ final class BrokenLocksIT extends RowLocksFixture {
   @Test
   void failoverCertifiesWhatTheLocksHadProtected() throws Exception {
     Connection parent = withOnlyChild();
-    Connection worker = begin(NEW);
+    Connection worker = begin(PLAIN);
     run(worker, MOST_URGENT);
-    Connection undisturbed = begin(NEW);
+    Connection undisturbed = begin(PLAIN);
     run(undisturbed, "UPDATE tag SET n = 1 WHERE n = (SELECT min(n) FROM tag)");
     run(undisturbed, "SELECT count(*) FROM pair FOR SHARE");
     run(undisturbed, "SELECT * FROM note FOR UPDATE");

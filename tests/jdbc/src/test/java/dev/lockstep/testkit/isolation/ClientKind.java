@@ -2,10 +2,9 @@ package dev.lockstep.testkit.isolation;
 
 /** The URLs of generated clients. PostgreSQL's driver ignores the properties. */
 enum ClientKind {
-  RECOMMENDED("dialect=postgresql15"),
-  SERIALIZABLE("dialect=postgresql15&isolation=serializable"),
-  RELEASED_DIALECT("dialect=postgresql"),
-  NO_DIALECT("isolation=readCommitted");
+  RECOMMENDED(""),
+  SERIALIZABLE("&isolation=serializable"),
+  CERTIFIED(Sql.CERTIFIED);
 
   final String properties;
 

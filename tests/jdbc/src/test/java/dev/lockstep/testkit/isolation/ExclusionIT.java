@@ -73,8 +73,7 @@ final class ExclusionIT {
   }
 
   private static Connection connect(boolean autoCommit) throws SQLException {
-    Connection connection =
-        DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + "&dialect=postgresql15");
+    Connection connection = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
     connection.setAutoCommit(autoCommit);
     return connection;
   }

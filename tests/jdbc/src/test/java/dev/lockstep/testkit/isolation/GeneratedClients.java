@@ -100,7 +100,7 @@ final class GeneratedClients {
   }
 
   private Connection connect(ClientKind kind) throws SQLException {
-    return DriverManager.getConnection(url + "&" + kind.properties);
+    return DriverManager.getConnection(url + kind.properties);
   }
 
   private Void client(ClientKind kind, Random random, int count, Callable<?> fault)

@@ -1,8 +1,7 @@
 package dev.lockstep.testkit.isolation;
 
-import static dev.lockstep.testkit.isolation.ClientKind.NO_DIALECT;
+import static dev.lockstep.testkit.isolation.ClientKind.CERTIFIED;
 import static dev.lockstep.testkit.isolation.ClientKind.RECOMMENDED;
-import static dev.lockstep.testkit.isolation.ClientKind.RELEASED_DIALECT;
 import static dev.lockstep.testkit.isolation.ClientKind.SERIALIZABLE;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -39,7 +38,7 @@ final class GeneratedSchedulesIT {
   private static final long SEED = Long.getLong("lockstep.isolation.seed", 1);
   private static final List<ClientKind> ALL_RECOMMENDED = Collections.nCopies(6, RECOMMENDED);
   private static final List<ClientKind> MIXED =
-      List.of(RECOMMENDED, RECOMMENDED, RECOMMENDED, SERIALIZABLE, RELEASED_DIALECT, NO_DIALECT);
+      List.of(RECOMMENDED, RECOMMENDED, RECOMMENDED, SERIALIZABLE, CERTIFIED, CERTIFIED);
   private static final Callable<Void> NO_FAULT = () -> null;
 
   @TempDir static Path nodeData;
@@ -61,6 +60,7 @@ final class GeneratedSchedulesIT {
 
   /** Shows that the invariants ask for no more than PostgreSQL gives. */
   @Test
+  @Tag("release")
   void postgresShowsNoAnomaly(@TempDir Path data) throws Exception {
     try (PostgresServer postgres = PostgresServer.start(data)) {
       String impatient = postgres.jdbcUrl() + "&options=-c%20deadlock_timeout=50";
@@ -88,7 +88,7 @@ final class GeneratedSchedulesIT {
   }
 
   @Test
-  void serializableAndReleasedClientsOnTheSameRowsShowNoAnomaly() throws Exception {
+  void serializableAndCertifiedClientsOnTheSameRowsShowNoAnomaly() throws Exception {
     check("mixed clients", new GeneratedClients(url, MIXED, true), this::killLeader);
   }
 

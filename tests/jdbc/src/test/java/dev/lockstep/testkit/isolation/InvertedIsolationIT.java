@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An inverted index beside transactions, and beside its own definition. */
 final class InvertedIsolationIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String READ_COMMITTED = "&dialect=postgresql15";
+  private static final String READ_COMMITTED = "";
+  private static final String SERIALIZABLE = "&isolation=serializable";
   private static final String INDEX = "by_tags ON post USING gin (tags)";
   private static final String SEARCH = "SELECT id FROM post WHERE tags @> '{new}' ORDER BY id";
   private static final String PAGE =
@@ -39,7 +40,7 @@ final class InvertedIsolationIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = LocalCluster.start(data, 1);
-    auto = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + READ_COMMITTED);
+    auto = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
   }
 
   @AfterAll
@@ -76,7 +77,7 @@ final class InvertedIsolationIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", READ_COMMITTED})
+  @ValueSource(strings = {SERIALIZABLE, READ_COMMITTED})
   void writersOfDifferentRowsWithTheSameTermsNeitherWaitNorFail(String options) throws Exception {
     try (Connection first = transaction(options);
         Connection second = transaction(options)) {
@@ -94,7 +95,7 @@ final class InvertedIsolationIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", READ_COMMITTED})
+  @ValueSource(strings = {SERIALIZABLE, READ_COMMITTED})
   void searchSeesTheWritesOfItsTransaction(String options) throws Exception {
     try (Connection writer = transaction(options)) {
       run(writer, "UPDATE post SET tags = '{new}' WHERE id = 2");
@@ -163,8 +164,7 @@ final class InvertedIsolationIT {
   void concurrentBuildHasTheRowsThatWereWrittenMeanwhile() throws Exception {
     run(auto, "DROP INDEX by_tags");
     run(auto, "INSERT INTO post SELECT i, ARRAY['t' || i] FROM generate_series(3, 20000) AS i");
-    try (Connection builder =
-        DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + READ_COMMITTED)) {
+    try (Connection builder = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS)) {
       CompletableFuture<String> build =
           CompletableFuture.supplyAsync(
               () -> outcome(builder, "CREATE INDEX CONCURRENTLY " + INDEX));
@@ -200,7 +200,7 @@ final class InvertedIsolationIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", READ_COMMITTED})
+  @ValueSource(strings = {SERIALIZABLE, READ_COMMITTED})
   void transactionReadsAndWritesPages(String options) throws Exception {
     try (Connection writer = transaction(options)) {
       run(writer, "INSERT INTO post VALUES (3, '{old}')");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,24 +25,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class ReadCommittedComparisonIT {
   @TempDir static Path nodeData;
-  @TempDir static Path postgresData;
-  private static PostgresServer postgres;
   private static LocalCluster cluster;
   private static String url;
 
   @BeforeAll
   static void start() throws Exception {
-    postgres = PostgresServer.start(postgresData);
     cluster = LocalCluster.start(nodeData, 3);
-    url = cluster.jdbcUrl() + Sql.OPTIONS + "&isolation=readCommitted";
+    url = cluster.jdbcUrl() + Sql.OPTIONS;
   }
 
   @AfterAll
   static void stop() throws Exception {
-    for (AutoCloseable each : new AutoCloseable[] {cluster, postgres}) {
-      if (each != null) {
-        each.close();
-      }
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
@@ -224,9 +220,18 @@ final class ReadCommittedComparisonIT {
 
   @ParameterizedTest
   @MethodSource("schedules")
-  void scheduleHasItsOutcomeOnBoth(String script) throws Exception {
-    play(postgres.jdbcUrl(), "pg_locks WHERE NOT granted", script);
+  void scheduleHasItsOutcome(String script) throws Exception {
     play(url, "lockstep.transactions WHERE waits_for IS NOT NULL", script);
+  }
+
+  @Test
+  @Tag("release")
+  void postgresGivesTheseOutcomes(@TempDir Path data) throws Exception {
+    try (PostgresServer postgres = PostgresServer.start(data)) {
+      for (Named<String> schedule : schedules().toList()) {
+        play(postgres.jdbcUrl(), "pg_locks WHERE NOT granted", schedule.getPayload());
+      }
+    }
   }
 
   private static void play(String at, String waiters, String script) throws Exception {

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How READ COMMITTED is chosen, where its certified part begins, and who waits for whom. */
 final class ReadCommittedIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String READ_COMMITTED = "&isolation=readCommitted";
+  private static final String READ_COMMITTED = Sql.CERTIFIED;
+  private static final String SERIALIZABLE = "&isolation=serializable";
   private static final String READ = "SELECT n FROM item WHERE id = 1";
   private static final String RAISE = "UPDATE item SET n = n + 1 WHERE id = 1";
   private static final String LOG = "INSERT INTO log (n) VALUES (1)";
@@ -59,7 +60,7 @@ final class ReadCommittedIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = LocalCluster.start(data, 3);
-    other = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
+    other = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + SERIALIZABLE);
     run(
         other,
         """
@@ -118,8 +119,13 @@ final class ReadCommittedIT {
 
   /** Whether the open transaction commits a write although a row that it has read has changed. */
   private static boolean outlivesAChange(Connection connection) throws SQLException {
+    return outlivesAChange(connection, other);
+  }
+
+  private static boolean outlivesAChange(Connection connection, Connection writer)
+      throws SQLException {
     run(connection, READ);
-    run(other, RAISE);
+    run(writer, RAISE);
     String end = connection.getAutoCommit() ? "COMMIT" : "commit";
     String written = outcome(connection, LOG);
     if (written.equals("40001")) {
@@ -135,19 +141,31 @@ final class ReadCommittedIT {
   // ---- choosing the level
 
   @Test
-  void withoutThePropertyEveryRequestForTheLevelIsIgnored() throws SQLException {
-    Connection connection = begin("");
-    connection.setTransactionIsolation(TRANSACTION_READ_COMMITTED);
-    run(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+  void sqlitesKindIgnoresEveryRequestForTheLevelWithoutTheProperty(@TempDir Path directory)
+      throws Exception {
+    try (LocalCluster sqlite = LocalCluster.startInSqliteMode(directory, 1);
+        Connection connection = DriverManager.getConnection(sqlite.jdbcUrl() + Sql.OPTIONS);
+        Connection asking =
+            DriverManager.getConnection(
+                sqlite.jdbcUrl() + Sql.OPTIONS + "&isolation=readCommitted");
+        Connection writer = DriverManager.getConnection(sqlite.jdbcUrl() + Sql.OPTIONS)) {
+      run(
+          writer,
+          "CREATE TABLE item (id, n); CREATE TABLE log (n); INSERT INTO item VALUES (1, 0)");
+      connection.setAutoCommit(false);
+      asking.setAutoCommit(false);
+      connection.setTransactionIsolation(TRANSACTION_READ_COMMITTED);
+      run(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
 
-    assertThat(connection.getTransactionIsolation()).isEqualTo(TRANSACTION_SERIALIZABLE);
-    assertThat(outlivesAChange(connection)).isFalse();
+      assertThat(connection.getTransactionIsolation()).isEqualTo(TRANSACTION_SERIALIZABLE);
+      assertThat(outlivesAChange(connection, writer)).isFalse();
+      assertThat(outlivesAChange(asking, writer)).isTrue();
+    }
   }
 
   @Test
   void jdbcChangesTheLevelAndAPoolResetsIt() throws SQLException {
     LockstepDataSource source = new LockstepDataSource(cluster.jdbcUrl() + Sql.OPTIONS);
-    source.setIsolation("readCommitted");
     PooledConnection pooled = source.getPooledConnection();
     try {
       try (Connection connection = pooled.getConnection()) {
@@ -177,7 +195,7 @@ final class ReadCommittedIT {
     "SET default_transaction_isolation TO 'read committed', true"
   })
   void sqlChangesTheLevel(String sql, boolean lasts) throws SQLException {
-    Connection connection = begin("&isolation=serializable");
+    Connection connection = begin(SERIALIZABLE);
     run(connection, sql);
 
     assertThat(run(connection, "SHOW transaction_isolation")).isEqualTo("read committed");
@@ -276,7 +294,7 @@ final class ReadCommittedIT {
 
   @Test
   void failedEarlyReadLeavesTheTransactionOpen() throws SQLException {
-    Connection connection = begin(READ_COMMITTED + "&requireRollback=true");
+    Connection connection = begin(READ_COMMITTED);
 
     assertThat(outcome(connection, "SELECT * FROM missing")).isEqualTo("42P01");
     assertThat(outcome(connection, "SELECT 1 / (n - n) FROM item")).isEqualTo("22012");
@@ -443,7 +461,7 @@ final class ReadCommittedIT {
   @Test
   void systemTableShowsTheLevel() throws SQLException {
     run(begin(READ_COMMITTED), RAISE);
-    run(begin(""), LOG);
+    run(begin(SERIALIZABLE), LOG);
 
     assertThat(run(other, "SELECT isolation FROM lockstep.transactions WHERE writes ORDER BY 1"))
         .isEqualTo("read committed serializable");
@@ -456,7 +474,7 @@ final class ReadCommittedIT {
     Future<String> waiter = later(begin(READ_COMMITTED), RAISE);
     awaitWaiters(1);
 
-    Connection serializable = begin("");
+    Connection serializable = begin(SERIALIZABLE);
     run(serializable, RAISE);
     serializable.commit();
 
@@ -499,7 +517,7 @@ final class ReadCommittedIT {
     Connection parent = begin(READ_COMMITTED);
     run(parent, "UPDATE item SET n = n WHERE id = 2");
     assertThat(run(parent, children)).isEqualTo("0");
-    Connection reader = begin(READ_COMMITTED + "&requireRollback=true&defaultRowFetchSize=1");
+    Connection reader = begin(READ_COMMITTED + "&defaultRowFetchSize=1");
     ResultSet rows = reader.createStatement().executeQuery("SELECT n FROM item ORDER BY id");
 
     String leader = cluster.awaitLeader(PATIENCE);

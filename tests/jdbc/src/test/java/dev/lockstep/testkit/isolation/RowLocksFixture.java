@@ -25,9 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster with small tables, and the means to run fixed schedules at READ COMMITTED. */
 abstract class RowLocksFixture {
   static final Duration PATIENCE = Duration.ofMinutes(2);
-  static final String NEW = "&dialect=postgresql15";
-  static final String RELEASED = "&dialect=postgresql";
-  static final String SERIALIZABLE = NEW + "&isolation=serializable";
+  static final String PLAIN = "";
+  static final String CERTIFIED = Sql.CERTIFIED;
+  static final String SERIALIZABLE = "&isolation=serializable";
 
   static final String TOUCH = "UPDATE item SET n = n WHERE id = 1";
   static final String CHILDREN = "SELECT count(*) FROM line WHERE item = 1";
@@ -38,7 +38,7 @@ abstract class RowLocksFixture {
   @TempDir static Path data;
   static LocalCluster cluster;
 
-  /** A connection of the new dialect in autocommit mode. */
+  /** A connection in autocommit mode. */
   static Connection auto;
 
   private final List<Connection> opened = new ArrayList<>();
@@ -49,7 +49,7 @@ abstract class RowLocksFixture {
     // Row locks end with their leader. The nodes share a heap, and its collections pause them all
     // while a statement finds 100,000 rows.
     cluster = LocalCluster.start(data, 3, config -> config.withElectionTimeoutMillis(3_000));
-    auto = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + NEW);
+    auto = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
     run(
         auto,
         """

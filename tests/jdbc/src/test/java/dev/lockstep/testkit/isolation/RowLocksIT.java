@@ -45,10 +45,10 @@ final class RowLocksIT extends RowLocksFixture {
           INSERT INTO tag VALUES ('c', 0)                 | INSERT INTO tag SELECT 'c', id FROM job  | 23505
           """)
   void writeWaitsForTheRow(String held, String write, String result) throws Exception {
-    for (String dialect : List.of(NEW, RELEASED)) {
+    for (String properties : List.of(PLAIN, CERTIFIED)) {
       for (boolean autoCommit : List.of(true, false)) {
-        Connection holder = begin(dialect);
-        Connection writer = autoCommit ? connect(dialect) : begin(dialect);
+        Connection holder = begin(properties);
+        Connection writer = autoCommit ? connect(properties) : begin(properties);
         run(holder, held);
 
         Future<String> waiter = waiting(writer, write);
@@ -83,8 +83,8 @@ final class RowLocksIT extends RowLocksFixture {
           """)
   void writeOfOtherRowsOrColumnsGoesOn(String held, String write) throws SQLException {
     for (boolean autoCommit : List.of(true, false)) {
-      Connection holder = begin(NEW);
-      Connection writer = autoCommit ? connect(NEW) : begin(NEW);
+      Connection holder = begin(PLAIN);
+      Connection writer = autoCommit ? connect(PLAIN) : begin(PLAIN);
       for (String part : held.split(";")) {
         run(holder, part);
       }
@@ -105,9 +105,9 @@ final class RowLocksIT extends RowLocksFixture {
   @ValueSource(booleans = {true, false})
   void onlyANewValueOfAForeignKeyLocksItsParent(boolean autoCommit) throws Exception {
     run(auto, CHILD);
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "SELECT 1 FROM item WHERE id IN (1, 2) FOR UPDATE");
-    Connection mapper = autoCommit ? connect(NEW) : begin(NEW);
+    Connection mapper = autoCommit ? connect(PLAIN) : begin(PLAIN);
 
     assertThat(run(mapper, "UPDATE line SET item = 1, seen = 1")).isEqualTo("1");
     Future<String> move = waiting(mapper, "UPDATE line SET item = 2, seen = 1");
@@ -118,7 +118,7 @@ final class RowLocksIT extends RowLocksFixture {
 
   @Test
   void largeBatchLocksItsParents() throws Exception {
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     try (PreparedStatement batch = holder.prepareStatement("INSERT INTO line (item) VALUES (?)")) {
       for (int item = 1; item <= 300; item += 2) {
         batch.setInt(1, item);
@@ -136,15 +136,15 @@ final class RowLocksIT extends RowLocksFixture {
 
   @Test
   void skipLockedAndNowaitRespectTheStrengths() throws SQLException {
-    run(begin(NEW), "SELECT n FROM item WHERE id = 1 FOR SHARE");
-    run(begin(NEW), "INSERT INTO line (item) VALUES (2)");
+    run(begin(PLAIN), "SELECT n FROM item WHERE id = 1 FOR SHARE");
+    run(begin(PLAIN), "INSERT INTO line (item) VALUES (2)");
     String first = "SELECT id FROM item ORDER BY id LIMIT 1 FOR %s SKIP LOCKED";
-    Connection worker = begin(NEW);
+    Connection worker = begin(PLAIN);
 
     assertThat(run(worker, first.formatted("SHARE"))).isEqualTo("1");
     assertThat(run(worker, first.formatted("UPDATE"))).isEqualTo("3");
     assertThat(run(worker, first.formatted("NO KEY UPDATE"))).isEqualTo("2");
-    assertThat(outcome(begin(NEW), "SELECT n FROM item WHERE id = 3 FOR SHARE NOWAIT"))
+    assertThat(outcome(begin(PLAIN), "SELECT n FROM item WHERE id = 3 FOR SHARE NOWAIT"))
         .isEqualTo("55P03");
   }
 
@@ -162,9 +162,9 @@ final class RowLocksIT extends RowLocksFixture {
   void autocommitWriteSkipsALockedRowOrFailsAtOnce(String claim) throws SQLException {
     String next = claim.formatted("SELECT id FROM job ORDER BY id LIMIT 1 FOR UPDATE %s");
     run(auto, "INSERT INTO job VALUES (2, 5)");
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "SELECT id FROM job WHERE id = 1 FOR UPDATE");
-    Connection worker = connect(NEW);
+    Connection worker = connect(PLAIN);
 
     assertThatThrownBy(() -> run(worker, next.formatted("NOWAIT")))
         .hasFieldOrPropertyWithValue("SQLState", "55P03")
@@ -182,11 +182,11 @@ final class RowLocksIT extends RowLocksFixture {
         UPDATE item SET n = n + 1 WHERE id IN
           (SELECT id FROM item WHERE n = 10 ORDER BY id LIMIT 5 FOR UPDATE SKIP LOCKED) RETURNING id
         """;
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "SELECT id FROM item WHERE id = 100 FOR UPDATE");
     List<Future<List<String>>> workers = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      Connection worker = connect(NEW);
+      Connection worker = connect(PLAIN);
       workers.add(threads.submit(() -> claimAll(worker, claim)));
     }
     List<String> claimed = new ArrayList<>();
@@ -209,12 +209,12 @@ final class RowLocksIT extends RowLocksFixture {
 
   @Test
   void autocommitWriteThatSkipsStillWaitsForItsOtherRows() throws Exception {
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "UPDATE item SET n = 20 WHERE id = 1");
 
     Future<String> write =
         waiting(
-            connect(NEW),
+            connect(PLAIN),
             "WITH next AS (SELECT id FROM job FOR UPDATE SKIP LOCKED)"
                 + " UPDATE item SET n = n + 1 WHERE id IN (SELECT id FROM next) RETURNING n");
     holder.commit();
@@ -225,12 +225,12 @@ final class RowLocksIT extends RowLocksFixture {
   @Test
   void autocommitWriteWithTooManyRowsToSkipWaits() throws Exception {
     run(auto, "INSERT INTO job SELECT i, 5 FROM generate_series(2, 100002) i");
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "SELECT id FROM job WHERE id = 1 FOR UPDATE");
 
     Future<String> purge =
         waiting(
-            connect(NEW),
+            connect(PLAIN),
             "DELETE FROM job WHERE id IN (SELECT id FROM job FOR UPDATE SKIP LOCKED)");
     holder.commit();
 
@@ -239,11 +239,11 @@ final class RowLocksIT extends RowLocksFixture {
 
   @Test
   void slowLogShowsALongWaitForARowAsWaitingAndNotAsAnError() throws Exception {
-    Connection holder = begin(NEW);
+    Connection holder = begin(PLAIN);
     run(holder, "SELECT n FROM tag FOR UPDATE");
     // The connection has no session before this write.
-    Future<String> write = waiting(connect(NEW), "UPDATE tag AS slow SET n = 1");
-    Connection reader = begin(NEW);
+    Future<String> write = waiting(connect(PLAIN), "UPDATE tag AS slow SET n = 1");
+    Connection reader = begin(PLAIN);
     Future<String> query = threads.submit(() -> run(reader, "SELECT n FROM tag slow FOR UPDATE"));
     String logged =
         "SELECT DISTINCT sqlstate, waiting_millis > 0 FROM lockstep.slow_statements WHERE text LIKE"
@@ -262,7 +262,7 @@ final class RowLocksIT extends RowLocksFixture {
   @Test
   void counterBesideAutocommitUpdatesNeverConflicts() throws Exception {
     String raise = "UPDATE item SET n = n + 1 WHERE id = 1";
-    Connection lone = connect(NEW);
+    Connection lone = connect(PLAIN);
     Future<?> beside =
         threads.submit(() -> {
           for (int i = 0; i < 100; i++) {
@@ -270,7 +270,7 @@ final class RowLocksIT extends RowLocksFixture {
           }
           return null;
         });
-    Connection counter = begin(NEW);
+    Connection counter = begin(PLAIN);
     for (int i = 0; i < 100; i++) {
       run(counter, raise + " RETURNING n");
       counter.commit();

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class SessionIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final String POSTGRESQL = "&dialect=postgresql";
+  private static final String SERIALIZABLE = "&isolation=serializable";
   private static final String WHO = "SELECT current_setting('app.user', true)";
   private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('seat'))";
   private static final String MIDNIGHT =
@@ -61,7 +61,7 @@ final class SessionIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = LocalCluster.start(data, 3);
-    other = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS);
+    other = DriverManager.getConnection(cluster.jdbcUrl() + Sql.OPTIONS + SERIALIZABLE);
     run(
         other,
         """
@@ -115,8 +115,7 @@ final class SessionIT {
   void resetReturnsToTheOptionsOfTheUrl(String reset) throws SQLException {
     Connection connection =
         connect(
-            POSTGRESQL
-                + "&options=-c+TimeZone=Asia/Tokyo+-c+app.user=ann"
+            "&options=-c+TimeZone=Asia/Tokyo+-c+app.user=ann"
                 + "+-c+default_transaction_read_only=on");
     run(connection, "SET TIME ZONE 2");
     run(connection, "SET app.user = 'bob'");
@@ -129,7 +128,7 @@ final class SessionIT {
 
   @Test
   void newTableIsFilledFromAViewThatReadsASetting() throws SQLException {
-    Connection connection = begin(POSTGRESQL);
+    Connection connection = begin("");
     run(connection, "SET app.user = 'ann'");
     run(connection, "CREATE VIEW me AS " + WHO + " AS who");
     run(connection, "CREATE TABLE kept AS SELECT * FROM me");
@@ -139,7 +138,7 @@ final class SessionIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", POSTGRESQL})
+  @ValueSource(strings = {SERIALIZABLE, ""})
   void transactionKeepsOrUndoesItsSettings(String properties) throws SQLException {
     Connection connection = begin(properties);
     run(connection, "SET app.user = 'ann'");
@@ -163,7 +162,7 @@ final class SessionIT {
 
   @Test
   void conflictUndoesSettingsAndReleasesLocks() throws SQLException {
-    Connection connection = begin("");
+    Connection connection = begin(SERIALIZABLE);
     run(connection, "SET app.user = 'ann'");
     run(connection, "SELECT pg_advisory_xact_lock(1)");
     run(connection, "SELECT n FROM counter");
@@ -172,12 +171,13 @@ final class SessionIT {
     assertThat(outcome(connection, "UPDATE counter SET n = 0")).isEqualTo("40001");
 
     assertThat(isFree("1")).isTrue();
+    connection.rollback();
     assertThat(run(connection, WHO)).isEmpty();
   }
 
   @Test
   void scriptIsOneTransactionWithItsSettings() throws SQLException {
-    Connection connection = connect(POSTGRESQL);
+    Connection connection = connect("");
     try (PreparedStatement script =
         connection.prepareStatement(
             "SELECT set_config('app.user', ?, true); INSERT INTO booking (seat) VALUES (?)")) {
@@ -194,7 +194,7 @@ final class SessionIT {
 
   @Test
   void sqlMakesATransactionReadOnly() throws SQLException {
-    Connection connection = begin(POSTGRESQL);
+    Connection connection = begin("&autosave=always");
     run(connection, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE, READ ONLY");
     assertThat(run(connection, "SHOW transaction_read_only")).isEqualTo("on");
     assertThat(outcome(connection, BOOK)).isEqualTo("25006");
@@ -215,7 +215,7 @@ final class SessionIT {
     String show =
         "SELECT current_setting('transaction_isolation') || '',"
             + " current_setting('transaction_read_only')";
-    Connection connection = begin(POSTGRESQL);
+    Connection connection = begin("");
     run(connection, set);
     connection.rollback();
     assertThat(run(connection, show)).isEqualTo("read committed=off");
@@ -227,7 +227,7 @@ final class SessionIT {
 
   @Test
   void userCannotBeForged() throws SQLException {
-    Connection connection = connect(POSTGRESQL + "&user=admin");
+    Connection connection = connect("&user=admin");
 
     assertThat(outcome(connection, "SET session_authorization = 'admin'")).isEqualTo("0AL01");
     assertThat(outcome(connection, "SELECT set_config('session_authorization', 'admin', false)"))
@@ -263,22 +263,26 @@ final class SessionIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "SET statement_timeout = 1",
-        "SET TIME ZONE 'GMT'",
-        "RESET lock_timeout",
-        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
-      })
-  void withoutTheDialectASettingIsIgnoredWithAWarning(String sql) throws SQLException {
-    try (Statement statement = other.createStatement()) {
-      statement.execute(sql);
-      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("is ignored");
+  @Test
+  void sqlitesKindIgnoresSettingsWithAWarning(@TempDir Path directory) throws Exception {
+    try (LocalCluster sqlite = LocalCluster.startInSqliteMode(directory, 1);
+        Connection connection = DriverManager.getConnection(sqlite.jdbcUrl() + Sql.OPTIONS);
+        Statement statement = connection.createStatement()) {
+      for (String sql :
+          List.of(
+              "SET statement_timeout = 1",
+              "SET TIME ZONE 'GMT'",
+              "RESET lock_timeout",
+              "SET TRANSACTION ISOLATION LEVEL READ COMMITTED")) {
+        statement.execute(sql);
+        assertThat((Throwable) statement.getWarnings()).as(sql).hasMessageContaining("is ignored");
+      }
+      assertThat(
+              run(
+                  connection,
+                  "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
+          .isEqualTo("0=UTC");
     }
-    assertThat(
-            run(other, "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
-        .isEqualTo("0=UTC");
   }
 
   @Test
@@ -319,16 +323,16 @@ final class SessionIT {
         "DO $$ BEGIN RESET timezone; END $$"
       })
   void changeThatCannotBeHonouredIsRefused(String sql) throws SQLException {
-    assertThat(outcome(connect(POSTGRESQL), sql)).isEqualTo("0AL01");
+    assertThat(outcome(connect(""), sql)).isEqualTo("0AL01");
   }
 
   @Test
   void lockTimeoutLimitsWaitsForRowsAndAdvisoryLocks() throws SQLException {
-    Connection holder = begin(POSTGRESQL);
+    Connection holder = begin("");
     run(holder, LOCK);
     run(holder, "SELECT n FROM counter WHERE id = 1 FOR UPDATE");
     run(holder, "UPDATE counter SET n = n + 1 WHERE id = 1");
-    Connection waiter = connect(POSTGRESQL + "&transactionTurnTimeout=5m");
+    Connection waiter = connect("&autosave=always&transactionTurnTimeout=5m");
     run(waiter, "SET lock_timeout = 20");
 
     assertThat(outcome(waiter, LOCK)).isEqualTo("55P03");
@@ -365,7 +369,7 @@ final class SessionIT {
   // ---- advisory locks
 
   @ParameterizedTest
-  @ValueSource(strings = {"", POSTGRESQL, POSTGRESQL + "&readOnly=true"})
+  @ValueSource(strings = {SERIALIZABLE, "", "&readOnly=true"})
   void lockEndsWithItsLastHold(String properties) throws SQLException {
     Connection connection = begin(properties);
     run(connection, CHECK);
@@ -385,11 +389,11 @@ final class SessionIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"postgresql, 2", "postgresql15, 3", "postgresql&autosave=always, 2"})
-  void cycleOfAdvisoryLocksRollsBackOneTransaction(String dialect, int size) throws Exception {
+  @CsvSource({"'', 2", "'', 3", "&certifyQueries=true&autosave=always, 2"})
+  void cycleOfAdvisoryLocksRollsBackOneTransaction(String properties, int size) throws Exception {
     List<Callable<String>> cycle = new ArrayList<>();
     for (int i = 0; i < size; i++) {
-      Connection connection = begin("&dialect=" + dialect);
+      Connection connection = begin(properties);
       run(connection, "SELECT pg_advisory_xact_lock(" + i + ")");
       run(connection, BOOK);
       String next = "SELECT pg_advisory_xact_lock(" + (i + 1) % size + ")";
@@ -414,7 +418,7 @@ final class SessionIT {
   @Test
   void victimOfADeadlockKeepsTheLocksOfItsSession() throws Exception {
     CompletionService<Connection> ended = new ExecutorCompletionService<>(threads);
-    List<Connection> both = List.of(connect(POSTGRESQL), connect(POSTGRESQL));
+    List<Connection> both = List.of(connect(""), connect(""));
     run(both.get(0), "SELECT pg_advisory_lock(0)");
     run(both.get(1), "SELECT pg_advisory_lock(1)");
     for (Connection connection : both) {
@@ -432,10 +436,10 @@ final class SessionIT {
 
   @Test
   void chainOfWaitersIsNoDeadlock() throws Exception {
-    run(connect(POSTGRESQL), "SELECT pg_advisory_lock(0)");
-    Connection middle = connect(POSTGRESQL + "&transactionTurnTimeout=2s");
+    run(connect(""), "SELECT pg_advisory_lock(0)");
+    Connection middle = connect("&transactionTurnTimeout=2s");
     run(middle, "SELECT pg_advisory_lock(1)");
-    Connection last = begin(POSTGRESQL + "&transactionTurnTimeout=2s");
+    Connection last = begin("&transactionTurnTimeout=2s");
     run(last, "SELECT pg_advisory_lock(2)");
 
     Future<String> waiter = threads.submit(() -> outcome(middle, "SELECT pg_advisory_lock(0)"));
@@ -446,8 +450,8 @@ final class SessionIT {
 
   @Test
   void holderOfALockWaitsOnlyUntilTheTurnTimeout() throws SQLException {
-    run(begin(POSTGRESQL), LOCK);
-    Connection holder = connect(POSTGRESQL + "&transactionTurnTimeout=20ms");
+    run(begin(""), LOCK);
+    Connection holder = connect("&transactionTurnTimeout=20ms");
     run(holder, "SELECT pg_advisory_lock(1)");
 
     assertThat(outcome(holder, LOCK)).isEqualTo("55P03");
@@ -455,7 +459,7 @@ final class SessionIT {
 
   @Test
   void migrationTakesALockAfterItsFirstDefinition() throws SQLException {
-    Connection connection = begin(POSTGRESQL);
+    Connection connection = begin("");
     run(connection, "CREATE TABLE later (n INTEGER, who TEXT DEFAULT current_user)");
     try (PreparedStatement lock =
         connection.prepareStatement("SELECT pg_try_advisory_xact_lock(?)")) {
@@ -475,8 +479,8 @@ final class SessionIT {
 
   @Test
   void waitCanBeCancelled() throws Exception {
-    run(begin(POSTGRESQL), LOCK);
-    try (Statement statement = connect(POSTGRESQL).createStatement()) {
+    run(begin(""), LOCK);
+    try (Statement statement = connect("").createStatement()) {
       Future<?> waiting = threads.submit(() -> statement.execute(LOCK));
       await()
           .atMost(PATIENCE)
@@ -492,7 +496,7 @@ final class SessionIT {
   @ParameterizedTest
   @ValueSource(strings = {LOCK, "SELECT pg_advisory_lock(1)"})
   void whatIsReadUnderALockIsCertified(String lock) throws SQLException {
-    Connection connection = begin(POSTGRESQL);
+    Connection connection = begin("");
     run(connection, "SELECT 1");
     run(connection, lock);
     assertThat(run(connection, CHECK)).isEqualTo("0");
@@ -503,7 +507,7 @@ final class SessionIT {
 
   @Test
   void lockCheckInsertBooksOnceThroughAPauseAndAFailover() throws Exception {
-    Connection first = begin(POSTGRESQL);
+    Connection first = begin("");
     run(first, "SET TIME ZONE 'Asia/Tokyo'");
     run(first, "SET LOCAL app.user = 'ann'");
     run(first, LOCK);
@@ -515,7 +519,7 @@ final class SessionIT {
     assertThat(run(first, MIDNIGHT)).isEqualTo("2");
     assertThat(run(first, WHO)).isEqualTo("bob");
     List<Future<String>> rivals = new ArrayList<>();
-    for (String properties : List.of("", POSTGRESQL)) {
+    for (String properties : List.of(SERIALIZABLE, "")) {
       Connection rival = begin(properties);
       run(rival, "SELECT n FROM counter");
       rivals.add(threads.submit(() -> bookIfFree(rival)));

@@ -10,8 +10,10 @@ import java.util.StringJoiner;
 /** Runs a statement, and describes its outcome in one text. */
 final class Sql {
   /** The properties of a connection that is patient with a busy machine. */
-  static final String OPTIONS =
-      "?sqlMode=standard&connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+  static final String OPTIONS = "?connectTimeout=5m&loginTimeout=5m&failoverTimeout=5m";
+
+  /** Makes the queries after a transaction's first write or lock part of its certification. */
+  static final String CERTIFIED = "&certifyQueries=true&autosave=always";
 
   private Sql() {}
 

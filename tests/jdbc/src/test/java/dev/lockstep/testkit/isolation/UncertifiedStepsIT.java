@@ -23,21 +23,21 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "postgresql15, false, SELECT pg_advisory_xact_lock(1), 11",
-    "postgresql15, false, LOCK TABLE job, 11",
-    "postgresql15, false, SELECT 1 FROM job FOR SHARE, 11",
-    "postgresql15, true, SELECT pg_advisory_xact_lock(1), 11",
-    "postgresql15, true, LOCK TABLE job, 11",
-    "postgresql15, true, SELECT 1 FROM job FOR SHARE, 11",
-    "postgresql15, true, SAVEPOINT s, 11",
-    "postgresql, false, SELECT pg_advisory_xact_lock(1), 40001",
-    "postgresql, false, SELECT 1 FROM job FOR SHARE, 40001",
-    "postgresql, true, LOCK TABLE job, 40001",
-    "postgresql, true, SAVEPOINT s, 11"
+    "false, false, SELECT pg_advisory_xact_lock(1), 11",
+    "false, false, LOCK TABLE job, 11",
+    "false, false, SELECT 1 FROM job FOR SHARE, 11",
+    "false, true, SELECT pg_advisory_xact_lock(1), 11",
+    "false, true, LOCK TABLE job, 11",
+    "false, true, SELECT 1 FROM job FOR SHARE, 11",
+    "false, true, SAVEPOINT s, 11",
+    "true, false, SELECT pg_advisory_xact_lock(1), 40001",
+    "true, false, SELECT 1 FROM job FOR SHARE, 40001",
+    "true, true, LOCK TABLE job, 40001",
+    "true, true, SAVEPOINT s, 11"
   })
-  void queryAfterALockIsNeverStale(String dialect, boolean readOnly, String lock, String seen)
+  void queryAfterALockIsNeverStale(boolean certified, boolean readOnly, String lock, String seen)
       throws SQLException {
-    Connection reader = begin("&dialect=" + dialect + "&readOnly=" + readOnly);
+    Connection reader = begin((certified ? CERTIFIED : PLAIN) + "&readOnly=" + readOnly);
     run(reader, lock);
     assertThat(run(reader, "SELECT sum(n) FROM item")).isEqualTo("3000");
 
@@ -49,8 +49,8 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void releasedReaderMovesOnIfItsEarlierResultsStand(boolean readOnly) throws SQLException {
-    Connection reader = begin(RELEASED + "&readOnly=" + readOnly);
+  void certifiedReaderMovesOnIfItsEarlierResultsStand(boolean readOnly) throws SQLException {
+    Connection reader = begin(CERTIFIED + "&readOnly=" + readOnly);
     run(reader, "LOCK TABLE job");
     run(reader, "SELECT priority, random() FROM job");
 
@@ -64,7 +64,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void twoTransactionsInsertAndCount() throws SQLException {
-    List<Connection> both = List.of(begin(NEW), begin(NEW));
+    List<Connection> both = List.of(begin(PLAIN), begin(PLAIN));
     for (Connection each : both) {
       run(each, CHILD + " RETURNING id");
       assertThat(run(each, CHILDREN)).isEqualTo("1");
@@ -78,10 +78,10 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"postgresql15, 9, ok", "postgresql, 40001, 25P02"})
-  void queryAfterAnAuditRowSeesALaterCommit(String dialect, String seen, String then)
+  @CsvSource({"false, 9, ok", "true, 40001, 25P02"})
+  void queryAfterAnAuditRowSeesALaterCommit(boolean certified, String seen, String then)
       throws SQLException {
-    Connection page = begin("&dialect=" + dialect);
+    Connection page = begin(certified ? CERTIFIED : PLAIN);
     run(page, "INSERT INTO note VALUES ('view', 0)");
     assertThat(run(page, "SELECT n FROM item WHERE id = 1")).isEqualTo("10");
 
@@ -93,7 +93,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void randomValuesOfLaterWritesAreThoseThatTheClientSaw() throws SQLException {
-    Connection writer = begin(NEW);
+    Connection writer = begin(PLAIN);
     run(writer, TOUCH);
     run(writer, "SELECT count(*), random() FROM job; SELECT 1 FROM tag");
     run(writer, "UPDATE tag SET n = floor(random() * 1000000) WHERE n = 0");
@@ -106,7 +106,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void batchThatFailsLateIsLeftOut() throws SQLException {
-    Connection writer = begin(NEW + "&autosave=always");
+    Connection writer = begin("&autosave=always");
     try (PreparedStatement batch = writer.prepareStatement("INSERT INTO job VALUES (?, 0)")) {
       for (int id : new int[] {2, 3, 1}) {
         batch.setInt(1, id);
@@ -124,7 +124,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void failedWriteNeedNotFailAgain() throws SQLException {
-    Connection writer = begin(NEW);
+    Connection writer = begin(PLAIN);
     run(writer, "SAVEPOINT s");
     assertThat(outcome(writer, "INSERT INTO line (item) VALUES (999)")).isEqualTo("23503");
     run(writer, "ROLLBACK TO s");
@@ -159,7 +159,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
           """)
   void laterRowIsLeftAlone(String statement, String seen) throws SQLException {
     run(auto, CHILD);
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, statement);
 
     run(auto, CHILD);
@@ -174,7 +174,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
       quoteCharacter = '"',
       value = {"tag | 'c', 0", "pair | 'a', 2, 0", "note | 'a', 0"})
   void rowsWithOtherKeysStayListedToo(String table, String values) throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, "UPDATE %s SET n = 1 WHERE n = (SELECT min(n) FROM %1$s)".formatted(table));
 
     run(auto, "INSERT INTO " + table + " VALUES (" + values + ")");
@@ -185,11 +185,11 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void deleteOfAllRowsLeavesALaterRowAlone() throws Exception {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     assertThat(run(user, "DELETE FROM job")).isEqualTo("1");
 
     run(auto, "INSERT INTO job VALUES (2, 0)");
-    Future<String> update = waiting(connect(NEW), "UPDATE job SET priority = 1 WHERE id = 1");
+    Future<String> update = waiting(connect(PLAIN), "UPDATE job SET priority = 1 WHERE id = 1");
     user.commit();
 
     assertThat(update.get()).isEqualTo("0");
@@ -198,7 +198,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void twoTransactionsThatTruncateAndFillATableLeaveOneFilling() throws SQLException {
-    List<Connection> both = List.of(begin(NEW), begin(NEW));
+    List<Connection> both = List.of(begin(PLAIN), begin(PLAIN));
     for (Connection each : both) {
       run(each, "TRUNCATE line");
     }
@@ -229,7 +229,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   void insertThatHasSkippedItsRowsInsertsNoneAtTheCommit(String table, String insert)
       throws SQLException {
     run(auto, "INSERT INTO label (name) VALUES ('a')");
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     assertThat(run(user, "INSERT INTO " + table + " " + insert)).isIn("0", "");
 
     run(auto, "DELETE FROM " + table);
@@ -247,7 +247,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
         auto,
         "CREATE TRIGGER adding INSTEAD OF INSERT ON jobs"
             + " BEGIN INSERT INTO job VALUES (NEW.id, 0); END");
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
 
     assertThat(run(user, "INSERT INTO jobs VALUES (2)")).isEqualTo("0");
     user.commit();
@@ -258,7 +258,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   @ParameterizedTest
   @CsvSource({"SELECT 1, ok", "LOCK TABLE job, 40001"})
   void skippedBatchIsCertifiedOnlyWithTheOtherSteps(String next, String end) throws SQLException {
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     try (PreparedStatement batch =
         user.prepareStatement("INSERT INTO tag VALUES (?, 7) ON CONFLICT DO NOTHING")) {
       for (String name : List.of("a", "b")) {
@@ -278,7 +278,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   @Test
   void routineWritesTheRowsThatItHasCounted() throws SQLException {
     run(auto, CHILD);
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     run(user, "CALL bill()");
 
     run(auto, CHILD);
@@ -291,7 +291,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   @Test
   void batchStaysWithItsRows() throws SQLException {
     run(auto, "INSERT INTO line (item) VALUES (1), (2)");
-    Connection user = begin(NEW);
+    Connection user = begin(PLAIN);
     try (PreparedStatement batch =
         user.prepareStatement("UPDATE line SET seen = ? WHERE item = ? AND seen = 0")) {
       for (int item = 1; item <= 2; item++) {
@@ -312,7 +312,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
   @ValueSource(strings = {"UPDATE line SET seen = 1", "SELECT id FROM line FOR UPDATE"})
   void releasedUrlStillCertifiesTheSearch(String statement) throws SQLException {
     run(auto, CHILD);
-    Connection user = begin(RELEASED);
+    Connection user = begin(CERTIFIED);
     run(user, statement);
 
     run(auto, CHILD);
@@ -322,7 +322,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
 
   @Test
   void deleteKeepsTheJobThatArrivesLater() throws SQLException {
-    Connection worker = begin(NEW);
+    Connection worker = begin(PLAIN);
     run(worker, MOST_URGENT);
 
     run(auto, "INSERT INTO job VALUES (2, 1)");
