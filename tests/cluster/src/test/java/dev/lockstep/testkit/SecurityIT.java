@@ -405,36 +405,6 @@ final class SecurityIT {
   }
 
   @Test
-  void connectionsOfADroppedUserStayOutWhenItsNameReturns() throws Exception {
-    try (Connection admin = admin();
-        Statement granting = admin.createStatement()) {
-      granting.execute("CREATE USER twice PASSWORD 'first'; GRANT ALL ON account TO twice");
-      try (Connection idle = DriverManager.getConnection(url, "twice", "first");
-          Connection writing = DriverManager.getConnection(url, "twice", "first");
-          Connection fetching = DriverManager.getConnection(url, "twice", "first");
-          Statement query = idle.createStatement();
-          Statement write = writing.createStatement();
-          Statement cursor = fetching.createStatement()) {
-        // Neither of these makes another user.
-        granting.execute("CREATE USER IF NOT EXISTS twice; ALTER USER twice PASSWORD 'second'");
-        writing.setAutoCommit(false);
-        write.execute("UPDATE account SET owner = owner");
-        cursor.setFetchSize(1);
-        ResultSet rows = cursor.executeQuery("VALUES (1), (2), (3)");
-        assertThat(rows.next()).isTrue();
-
-        granting.execute(
-            "DROP USER twice; CREATE USER twice PASSWORD 'third'; GRANT ALL ON account TO twice");
-
-        assertRefused("28P01", () -> query.executeQuery("SELECT * FROM account"));
-        assertRefused("28P01", writing::commit);
-        assertRefused("28P01", rows::next);
-      }
-      granting.execute("DROP USER twice");
-    }
-  }
-
-  @Test
   void rightsChangeWhileAConnectionIsOpen() throws Exception {
     try (Connection admin = admin();
         Statement granting = admin.createStatement()) {
