@@ -172,7 +172,7 @@ final class HostedDatabasesIT {
   @Test
   void firstDatabaseWithoutAnyEntryOpensNoOther() throws Exception {
     try (LockstepNode node = start(TestNodes.configs(data, 2).get(0))) {
-      HostedDatabase billing = found(node, "billing", "id1", SQLITE);
+      HostedDatabase billing = node.databases().found("billing", "id1", SQLITE);
 
       assertThat(billing.latest().served().loginRequired()).isTrue();
     }

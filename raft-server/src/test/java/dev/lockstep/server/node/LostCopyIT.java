@@ -8,6 +8,7 @@ import dev.lockstep.protocol.AdminRequest.ChangeMember;
 import dev.lockstep.protocol.AdminRequest.ChangeMember.Change;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -249,11 +250,22 @@ final class LostCopyIT {
             node -> true);
   }
 
-  private void execute(String database, String sql) throws IOException {
+  private void execute(String database, String sql) {
     assertThat(answer(database, sql)).isInstanceOf(Executed.class);
   }
 
-  private ServerMessage answer(String database, String sql) throws IOException {
+  /** Like a driver, asks again if the node could not confirm that it leads. */
+  private ServerMessage answer(String database, String sql) {
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .until(
+            () -> askLeader(database, sql),
+            said -> !(said instanceof Failure failure) || failure.kind() != FailureKind.NOT_LEADER);
+  }
+
+  private ServerMessage askLeader(String database, String sql) throws IOException {
     int port = nodes.get(awaitLeader(database)).clientPort();
     try (ProtocolClient client = ProtocolClient.connect(port, database)) {
       client.openSession();

@@ -55,6 +55,10 @@ final class ShortMemoryIT {
   private static final int TRANSACTIONS = 25;
 
   @TempDir Path directory;
+
+  /** Tests whose statements need SQLite's functions and their results choose its kind. */
+  private String sqlMode = "standard";
+
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final Set<String> refusals = ConcurrentHashMap.newKeySet();
   private Process node;
@@ -89,6 +93,8 @@ final class ShortMemoryIT {
                 "n1=127.0.0.1:" + ports.get(0) + ":" + port,
                 "--database",
                 TestNodes.DATABASE,
+                "--sql-mode",
+                sqlMode,
                 "--data",
                 directory.resolve("data").toString())
             .redirectErrorStream(true)
@@ -153,6 +159,7 @@ final class ShortMemoryIT {
 
   @Test
   void writeThatNeedsMoreMemoryThanTheNodeHasFailsForItsAuthor() throws Exception {
+    sqlMode = "sqlite";
     start(256, "700m");
     String large = "hex(zeroblob(30000000 + random() % 2))";
     String insert = "INSERT INTO t SELECT length(max(" + (large + ", ").repeat(18) + large + "))";
@@ -228,6 +235,7 @@ final class ShortMemoryIT {
 
   @Test
   void theLargestTextsAndBatchesAreAnsweredOrRefused() throws Exception {
+    sqlMode = "sqlite";
     start(256);
     int size = Limits.SQL_BYTES_MAX;
     List<String> texts =

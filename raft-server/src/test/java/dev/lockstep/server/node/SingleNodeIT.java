@@ -122,7 +122,7 @@ final class SingleNodeIT {
     assertThat(rows.columns().get(0).label()).isEqualTo("n");
     assertThat(rows.columns().get(0).table()).isEqualTo("item");
     assertThat(rows.columns().get(0).declaredType()).isEqualTo("TEXT");
-    assertThat(rows.columns().get(1).label()).isEqualTo("1 + 1");
+    assertThat(rows.columns().get(1).label()).isEqualTo("?column?");
   }
 
   @Test

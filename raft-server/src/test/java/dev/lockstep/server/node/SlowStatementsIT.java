@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lockstep.server.ProtocolClient;
+import dev.lockstep.server.apply.Replica;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,11 +43,7 @@ final class SlowStatementsIT {
     logger.detachAppender(lines);
   }
 
-  private String logged(boolean parameters) throws Exception {
-    return logged(TestNodes.single(data), parameters);
-  }
-
-  private String logged(NodeConfig single, boolean parameters) throws Exception {
+  private NodeConfig config(boolean parameters) throws IOException {
     WorkLimits defaults = WorkLimits.DEFAULT;
     WorkLimits work =
         new WorkLimits(
@@ -55,14 +53,12 @@ final class SlowStatementsIT {
             0,
             parameters ? 2 : 1,
             parameters);
-    NodeConfig config = single.withLimits(NodeLimits.DEFAULT.withWork(work));
-    try (LockstepNode node = LockstepNode.start(config);
+    return TestNodes.single(data).withLimits(NodeLimits.DEFAULT.withWork(work));
+  }
+
+  private String logged(boolean parameters) throws Exception {
+    try (LockstepNode node = LockstepNode.start(config(parameters));
         ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
-      await()
-          .atMost(PATIENCE)
-          .until(() ->
-              String.valueOf(config.formatMax())
-                  .equals(node.status().values().get("format.agreed")));
       client.openSession();
       client.execute(
           "CREATE TABLE t AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"
@@ -101,11 +97,13 @@ final class SlowStatementsIT {
 
   @Test
   void statementsOfTheNodeItselfAreNotLogged() throws Exception {
-    logged(TestNodes.single(data).withStandardMode(true), false);
+    NodeSecurity withAdministrator = new NodeSecurity(null, null, new Secret("password"), false);
+    try (LockstepNode node = LockstepNode.start(config(false).withSecurity(withAdministrator))) {
+      Replica replica = node.databases().first().latest().replica();
+      await().atMost(PATIENCE).until(() -> !replica.users().isEmpty());
+    }
 
-    assertThat(List.copyOf(lines.list))
-        .extracting(ILoggingEvent::getFormattedMessage)
-        .noneMatch(line -> line.contains("sqlite_schema") || line.contains("sql_mode"));
+    assertThat(lines.list).isEmpty();
   }
 
   @Test

@@ -40,9 +40,6 @@ public final class FirstFormat {
   /** An operator can set the replicas' clock back. */
   public static final int SET_CLOCK = 2;
 
-  /** A command can switch foreign keys off. */
-  public static final int WITHOUT_FOREIGN_KEYS = 2;
-
   // ---- format 3
 
   /**
@@ -135,12 +132,6 @@ public final class FirstFormat {
   /** A statement can carry a digest of what the catalog's views show. */
   public static final int CATALOG_DIGEST = 5;
 
-  /** The setting {@code confirm_all_writes}. */
-  public static final int CONFIRM_ALL_WRITES = 5;
-
-  /** A cluster serves connections with a dialect. */
-  public static final int DIALECTS = 5;
-
   /** The log and the state record their history. */
   public static final int HISTORIES = 5;
 
@@ -149,9 +140,6 @@ public final class FirstFormat {
 
   /** A transaction can have more than 10,000 steps. */
   public static final int MANY_STEPS = 5;
-
-  /** The setting {@code replace_copies_after}. */
-  public static final int REPLACE_COPIES_AFTER = 5;
 
   /** A running database can be restored. */
   public static final int RESTORE_IN_PLACE = 5;
