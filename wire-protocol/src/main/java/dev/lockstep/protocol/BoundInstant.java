@@ -23,8 +23,6 @@ import java.time.temporal.TemporalQuery;
  */
 public record BoundInstant(String text, LocalDateTime local, boolean losesTime)
     implements TemporalAccessor {
-  /** The first version of the protocol with such parameters. Older nodes get only the text. */
-  public static final int VERSION = 5;
 
   /** The largest encoded size of {@code local} and {@code losesTime}. */
   static final int LOCAL_BYTES_MAX = 15;

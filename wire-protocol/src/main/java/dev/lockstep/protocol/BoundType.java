@@ -50,9 +50,6 @@ public enum BoundType {
    */
   UNKNOWN("UNKNOWN");
 
-  /** The first version of the protocol that carries types. Older nodes get only the values. */
-  public static final int VERSION = 6;
-
   private static final BoundType[] BY_CODE = values();
 
   private final String sql;

@@ -209,11 +209,6 @@ public sealed interface ClientMessage extends Message
       boolean waitsForRows,
       SessionSettings settings)
       implements ClientMessage {
-    /**
-     * The first protocol version with the flag {@code fitsAnswer}, which requires all result rows
-     * to fit into one response.
-     */
-    public static final int FITS_ANSWER_VERSION = 2;
 
     private static final int BEGINS = 1;
     private static final int FITS_ANSWER = 2;
@@ -405,8 +400,6 @@ public sealed interface ClientMessage extends Message
    * @param foreignKeys whether foreign keys are enforced; true on a new connection
    */
   record Configure(boolean foreignKeys) implements ClientMessage {
-    /** The first protocol version that supports this message. */
-    public static final int VERSION = 2;
 
     @Override
     public MessageType type() {

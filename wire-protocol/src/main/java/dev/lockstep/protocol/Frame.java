@@ -44,10 +44,6 @@ public record Frame(int requestId, Message message) {
     out.setInt(start, out.size() - start - LENGTH_BYTES);
   }
 
-  public static void encode(WireWriter out, int requestId, Message message, int version) {
-    encode(out, requestId, message);
-  }
-
   /**
    * Validates and returns a frame's length field. Call this before allocating the frame's buffer.
    *

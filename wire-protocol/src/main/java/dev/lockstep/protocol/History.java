@@ -19,8 +19,6 @@ import java.util.UUID;
  */
 public record History(
     String clusterId, String id, Beginning beginning, long beganMillis, List<Ancestor> ancestors) {
-  /** The first protocol version whose messages carry a history. */
-  public static final int VERSION = 5;
 
   /** Older ancestors are forgotten, so that the text of a history fits into a name's length. */
   private static final int ANCESTORS_MAX = 32;

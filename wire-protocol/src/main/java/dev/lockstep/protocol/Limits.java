@@ -14,9 +14,6 @@ public final class Limits {
   /** The maximum frame size without the length field: 34 MiB, enough for any transaction. */
   public static final int FRAME_BYTES_MAX = SCRIPT_BYTES_MAX + (1 << 20);
 
-  /** The maximum frame size in protocol version 1: 16 MiB. */
-  public static final int VERSION_1_FRAME_BYTES_MAX = 16 << 20;
-
   /** The maximum size of a connection's first frame, sent before the peer is known: 64 KiB. */
   public static final int HELLO_BYTES_MAX = 64 << 10;
 
@@ -95,9 +92,4 @@ public final class Limits {
   public static final int RESULT_TOO_LARGE = 540_002;
 
   private Limits() {}
-
-  /** Returns the maximum frame size, without the length field, of a protocol version. */
-  public static int frameBytesMax(int version) {
-    return version == 1 ? VERSION_1_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
-  }
 }

@@ -12,8 +12,6 @@ import java.util.List;
  * @param keys each row's key, a {@link Long} or a {@link String}; empty if no row was found
  */
 public record LockedRows(String table, List<Object> keys) {
-  /** The first protocol version that carries locked rows. */
-  public static final int VERSION = 3;
 
   /**
    * The maximum number of tables in which one request can lock rows. Equals SQLite's limit on the

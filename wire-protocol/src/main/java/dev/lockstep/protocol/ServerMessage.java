@@ -571,11 +571,6 @@ public sealed interface ServerMessage extends Message
       int row,
       Topology topology)
       implements ServerMessage {
-    /**
-     * The first protocol version in which a node waits a while for a locked row before it answers
-     * BUSY. A client can retry such a request at once; with older versions it must pause first.
-     */
-    public static final int ROW_WAIT_VERSION = 3;
 
     public Failure {
       if (!isSqlState(sqlState)) {

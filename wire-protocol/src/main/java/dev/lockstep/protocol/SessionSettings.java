@@ -13,9 +13,6 @@ import java.util.TreeMap;
  */
 public final class SessionSettings {
 
-  /** The first protocol version in which requests carry settings. */
-  public static final int VERSION = 5;
-
   /** Begins the name of a {@code Hello} property that has the first value of a setting. */
   public static final String PROPERTY_PREFIX = "setting.";
 
@@ -27,21 +24,6 @@ public final class SessionSettings {
 
   /** The setting with the schemas in which names are looked up. */
   public static final String SEARCH_PATH = "search_path";
-
-  /** The first protocol version whose nodes know several schemas. */
-  public static final int SCHEMAS_VERSION = 6;
-
-  /** The first value of this setting is {@code on} if the client wants real schemas. */
-  public static final String REAL_SCHEMAS = "lockstep.real_schemas";
-
-  /** The first value of this setting is {@code on} if the client wants OIDs as numbers. */
-  public static final String NUMERIC_OIDS = "lockstep.numeric_oids";
-
-  /** The first value of this setting is {@code on} if a bound Float is to equal its literal. */
-  public static final String LITERAL_FLOATS = "lockstep.literal_floats";
-
-  /** The first value of this setting is {@code on} if quotients may have over 15 digits. */
-  public static final String LONG_QUOTIENTS = "lockstep.long_quotients";
 
   /** The most settings that an application may change. */
   public static final int COUNT_MAX = 100;

@@ -5,8 +5,6 @@ package dev.lockstep.protocol;
  * follow the SQL standard more closely.
  */
 public final class SqlModes {
-  /** The first protocol version that supports the standard SQL mode and statement warnings. */
-  public static final int VERSION = 3;
 
   /**
    * The name of a property in the client's {@code Hello} message. Its value, "true" or "false",

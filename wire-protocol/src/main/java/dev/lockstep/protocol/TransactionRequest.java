@@ -79,8 +79,6 @@ public sealed interface TransactionRequest extends ClientMessage {
       int maxStalenessMillis,
       List<ScriptStep> steps)
       implements TransactionRequest {
-    /** The first protocol version that can resume a transaction with no requests to replay. */
-    public static final int NO_STEPS_VERSION = 2;
 
     public Resume {
       steps = List.copyOf(steps);
