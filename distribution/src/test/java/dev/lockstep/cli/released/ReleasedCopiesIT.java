@@ -1,5 +1,7 @@
 package dev.lockstep.cli.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.cli.ProgramRun;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
@@ -58,6 +60,12 @@ final class ReleasedCopiesIT {
     ProgramRun.expecting(0, "import", file.unpackDump(directory).toString(), database.url());
 
     database.verifyObjects();
+    if (file.has("plain")) {
+      try (Connection connection = database.connect()) {
+        assertThat(Check.run(connection, "SELECT to_jsonb(s) ->> 'Buyer' FROM sale AS s"))
+            .contains("Ann");
+      }
+    }
     database.verifyKindAndGuards();
     administer("DROP DATABASE " + name);
   }

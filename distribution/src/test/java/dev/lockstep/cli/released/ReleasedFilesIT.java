@@ -66,19 +66,14 @@ final class ReleasedFilesIT {
   void objectsWorkAndKeepTheirKindBehindBothGuards(ReleasedFile file) throws Exception {
     open(file);
 
+    assertThatRowsAndOtherStoredFormsAreKept(file);
     verify(UnaryOperator.identity());
     database.verifyMigratedDefinitions();
     database.verifyKindAndGuards();
   }
 
-  @Tag("slow")
-  @ParameterizedTest
-  @EnumSource
-  void upgradeKeepsAllRowsAndOtherStoredForms(ReleasedFile file) throws Exception {
+  private void assertThatRowsAndOtherStoredFormsAreKept(ReleasedFile file) throws Exception {
     StoredState released = StoredState.of(file.unpack(directory.resolve("released")));
-    cluster = file.start(directory);
-    cluster.stop("n1");
-
     StoredState upgraded = StoredState.of(directory.resolve("n1"));
     assertThat(upgraded.rows()).isEqualTo(released.rows());
     released
@@ -94,7 +89,7 @@ final class ReleasedFilesIT {
   /** The migration needs written texts, which 0.2.0 did not keep. */
   private static boolean mayBeMigrated(ReleasedFile file, String form) {
     boolean isViewOrTrigger = form.matches("(?is)CREATE (VIEW|TRIGGER) .*");
-    return isViewOrTrigger && file.has("0.3.0");
+    return isViewOrTrigger && file != ReleasedFile.OF_0_2_0 && !file.has("sqlite");
   }
 
   @Tag("slow")

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The user's objects in the directory of a stopped node, as SQLite alone reads them.
+ * The user's objects in a node's data directory, as SQLite alone reads them.
  *
  * @param forms the definition of each object
  * @param rows the rows of each table, as sorted SQL literals
