@@ -196,6 +196,7 @@ final class ReleasedFilesIT {
       derived =
           new SchemaReader()
               .read(released).objects().stream()
+                  .filter(object -> object.name().matches("item|total"))
                   .collect(Collectors.toMap(SchemaObject::name, SchemaObject::oid));
     }
     open(ReleasedFile.OF_0_4_0);
@@ -208,8 +209,7 @@ final class ReleasedFilesIT {
               .collect(
                   Collectors.toMap(row -> row.getKey().storedName(), row -> row.getValue().oid()));
       assertThat(stored)
-          .containsEntry("deal", derived.get("item"))
-          .containsEntry("total", derived.get("total"));
+          .isEqualTo(Map.of("deal", derived.get("item"), "total", derived.get("total")));
     }
   }
 
