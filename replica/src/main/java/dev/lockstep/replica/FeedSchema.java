@@ -17,7 +17,9 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -33,12 +35,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param settings the views that change what queries mean. They store the default collation, and
  *     beside further schemas these and the second name of {@code public}
+ * @param written the tables as their authors wrote them, by their stored forms. Only these texts
+ *     tell the type of a serial key. Empty in SQLite's kind
  * @param withTriggers the lower-case names of the tables that have triggers
  */
 record FeedSchema(
     boolean standardMode,
     List<StoredDefinition> settings,
     List<StoredDefinition> tables,
+    Map<String, String> written,
     List<StoredDefinition> indexes,
     Set<String> withTriggers) {
 
@@ -84,12 +89,14 @@ record FeedSchema(
       }
     }
     Set<String> copied = tableNames(tables.stream());
+    boolean standardMode = readStandardMode(node);
     return new FeedSchema(
-        readStandardMode(node),
+        standardMode,
         Stream.concat(
                 schemasIn(all).stream(), ofType(all, "view").filter(FeedSchema::isDefaultCollation))
             .toList(),
         tables,
+        standardMode ? readWritten(node, tables) : Map.of(),
         ofType(definitions, "index")
             .filter(index -> copied.contains(SqlNames.lower(index.table())))
             .toList(),
@@ -156,6 +163,22 @@ record FeedSchema(
     }
   }
 
+  private static Map<String, String> readWritten(Connection node, List<StoredDefinition> tables)
+      throws SQLException {
+    Map<String, String> byName = new HashMap<>();
+    try (Statement statement = node.createStatement();
+        ResultSet row =
+            statement.executeQuery("SELECT name, sql FROM sqlite_schema WHERE type = 'table'")) {
+      while (row.next()) {
+        byName.put(row.getString(1), row.getString(2));
+      }
+    }
+    return tables.stream()
+        .collect(
+            Collectors.toMap(
+                StoredDefinition::sql, table -> byName.getOrDefault(table.name(), table.sql())));
+  }
+
   private static boolean readStandardMode(Connection node) throws SQLException {
     try (Statement statement = node.createStatement();
         ResultSet row =
@@ -170,8 +193,10 @@ record FeedSchema(
    * string changes, the tables must be copied again.
    */
   String signature() {
-    return Stream.concat(settings.stream(), tables.stream())
-        .map(table -> withoutComments(table.sql()))
+    Stream<String> stored =
+        Stream.concat(settings.stream(), tables.stream()).map(StoredDefinition::sql);
+    return Stream.concat(stored, written.values().stream())
+        .map(FeedSchema::withoutComments)
         .sorted()
         .collect(Collectors.joining(";\n", standardMode ? "standard\n" : "sqlite\n", ""));
   }

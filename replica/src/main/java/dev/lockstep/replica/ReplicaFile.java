@@ -8,6 +8,7 @@ import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -153,6 +154,10 @@ final class ReplicaFile implements AutoCloseable {
     List<CopiedTable> misdated = new ArrayList<>();
     for (StoredDefinition definition : schema.tables()) {
       writer.execute(definition.sql());
+      String written = schema.written().getOrDefault(definition.sql(), definition.sql());
+      if (!written.equals(definition.sql())) {
+        WrittenTexts.update(writer, WrittenTexts.store(definition.sql(), written));
+      }
       CopiedTable table = new CopiedTable(writer, definition.name());
       tables.put(SqlNames.lower(definition.name()), table);
       copyRows(node.unwrap(RawConnection.class), table);

@@ -161,6 +161,7 @@ final class RecoveryIT extends ShopFixture {
             schema.standardMode(),
             schema.settings(),
             Stream.concat(schema.tables().stream(), schema.tables().stream()).toList(),
+            schema.written(),
             schema.indexes(),
             schema.withTriggers());
     Path path = directory.resolve("replica.db");

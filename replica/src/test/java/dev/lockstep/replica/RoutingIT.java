@@ -59,15 +59,6 @@ final class RoutingIT extends ShopFixture {
   }
 
   @Test
-  void tableWithADeeplyNestedCheckIsCopied() throws SQLException {
-    String check = "(".repeat(2_400) + "stock >= 0" + ")".repeat(2_400);
-    execute(node, "ALTER TABLE product ADD stock INTEGER CHECK " + check);
-    try (Connection replica = readyReplica()) {
-      assertThat(localRows(replica, NAMES)).containsExactly("tea", "toast");
-    }
-  }
-
-  @Test
   void expressionsSideBySideDoNotCountAsDeep() throws SQLException {
     try (Connection replica = readyReplica()) {
       String byKeys = "SELECT id FROM product WHERE id = 1" + " OR (id = 0 AND id > 9)".repeat(110);
@@ -190,7 +181,7 @@ final class RoutingIT extends ShopFixture {
     // The replica numbers its rows anew, so it keeps these two in their old order.
     String any = "SELECT code FROM price NOT INDEXED LIMIT 1";
     execute(node, "INSERT INTO price VALUES ('retail', 100)");
-    try (Connection replica = readyReplica("readOnly", "true")) {
+    try (Connection replica = readyReplica("readOnly", "true", "isolation", "serializable")) {
       execute(node, "UPDATE price SET rowid = 9 WHERE code = 'wholesale'");
       assertThat(localRows(replica, any)).isNotEqualTo(rows(node, any));
       replica.setAutoCommit(false);
@@ -228,9 +219,13 @@ final class RoutingIT extends ShopFixture {
     }
   }
 
-  /** Returns a connection whose read-only transaction has read the names from the replica. */
+  /**
+   * Returns a connection whose read-only, serializable transaction has read the names from the
+   * replica.
+   */
   private Connection beginLocally() throws SQLException {
-    Connection connection = readyReplica("readOnly", "true", "defaultRowFetchSize", "1");
+    Connection connection =
+        readyReplica("readOnly", "true", "defaultRowFetchSize", "1", "isolation", "serializable");
     connection.setAutoCommit(false);
     Replicas.locally(
         connection,

@@ -21,6 +21,15 @@ final class SqliteKindIT extends ShopFixture {
   }
 
   @Test
+  void tableWithADeeplyNestedCheckIsCopied() throws SQLException {
+    String check = "(".repeat(2_400) + "stock >= 0" + ")".repeat(2_400);
+    execute(node, "ALTER TABLE product ADD stock INTEGER CHECK " + check);
+    try (Connection replica = readyReplica()) {
+      assertThat(localRows(replica, NAMES)).containsExactly("tea", "toast");
+    }
+  }
+
+  @Test
   void nodeAnswersWhatCouldOverflowTheApplicationsStack() throws SQLException {
     try (Connection replica = readyReplica()) {
       for (String operation : List.of("*1", "||''", "<<0", " OR 1")) {

@@ -78,6 +78,13 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
     super.expression(node);
     if (node.form() == Expression.Form.COLUMN) {
       columns.add(node.span().end());
+    } else if (node.form() == Expression.Form.INTERVAL) {
+      // Its units follow the operand.
+      for (int i = node.operand(0).span().endToken(words.tokens());
+          i < node.span().endToken(words.tokens());
+          i++) {
+        others.add(words.tokens().get(i).start());
+      }
     }
     int start = node.span().start();
     boolean beginsWithName =
