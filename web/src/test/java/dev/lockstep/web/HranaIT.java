@@ -142,7 +142,7 @@ final class HranaIT {
         "CREATE VIRTUAL TABLE IF NOT EXISTS words USING fts5(word)",
         "CREATE TABLE IF NOT EXISTS keyed (name TEXT PRIMARY KEY) WITHOUT ROWID",
         "INSERT INTO t VALUES (5, 0), (7, 1)",
-        "BEGIN");
+        "BEGIN IMMEDIATE");
     assertThat(stream.result(insert).get("last_insert_rowid").asText()).isEqualTo(inTransaction);
     stream.run("ROLLBACK");
     assertThat(stream.result(insert).get("last_insert_rowid").asText()).isEqualTo(alone);
@@ -156,6 +156,31 @@ final class HranaIT {
     client.run("BEGIN", "INSERT INTO other SELECT 5", "COMMIT");
 
     assertThat(stream.run("COMMIT", "SELECT count(*) FROM t")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          id BIGSERIAL PRIMARY KEY                      | VALUES (1) | 2
+          id SERIAL PRIMARY KEY                         | SELECT 1   | 2
+          id UUID PRIMARY KEY DEFAULT gen_random_uuid() | VALUES (1) | 0
+          note TEXT                                     | VALUES (1) | 0
+          note TEXT                                     | SELECT 1   | 0
+          """)
+  void insertsAtReadCommittedDoNotConflictOverTheirRowids(
+      String column, String rows, String rowid) {
+    String insert = "INSERT INTO shared (n) " + rows;
+    stream.run("DROP TABLE IF EXISTS shared", "CREATE TABLE shared (" + column + ", n INT)");
+    stream.run("BEGIN", insert);
+    try (ClientStream other = client.stream()) {
+      other.run("BEGIN");
+      assertThat(other.result(insert).get("last_insert_rowid").asText()).isEqualTo(rowid);
+      other.run("COMMIT");
+    }
+
+    assertThat(stream.run("COMMIT", "SELECT count(*) FROM shared")).isEqualTo("2");
   }
 
   @Test

@@ -175,8 +175,8 @@ final class WebFailoverIT {
         .containsExactlyInAnyOrderElementsOf(acknowledged);
     assertThat(
             client.run(
-                "SELECT count(*) FROM account WHERE balance <> (SELECT sum((payee = id) - (payer ="
-                    + " id)) FROM transfer)"))
+                "SELECT count(*) FROM account WHERE balance <> (SELECT sum((payee = id)::int -"
+                    + " (payer = id)::int) FROM transfer)"))
         .isEqualTo("0");
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class InsertedRowid {
   /** What SQLite reports for a connection that has inserted no row. */
-  private static final long NONE = 0;
+  static final long NONE = 0;
 
   /** Finds no row for a view or a WITHOUT ROWID table, which leave the earlier rowid in place. */
   private static final String QUERY =

@@ -7,6 +7,8 @@ import dev.lockstep.web.server.Account;
 import dev.lockstep.web.server.SessionOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -23,6 +25,9 @@ final class StreamConnection implements AutoCloseable {
   private static final String SERIALIZABLE = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE";
   private static final String HAS_ROWIDS =
       "SELECT 1 FROM pragma_table_list(?) WHERE type <> 'view' AND wr = 0";
+  private static final String HAS_INTEGER_KEY =
+      "SELECT count(*) FROM pragma_table_info(?) WHERE pk > 0"
+          + " HAVING count(*) = 1 AND max(upper(type)) = 'INTEGER'";
 
   private final Account account;
   private final SessionOptions options;
@@ -54,6 +59,9 @@ final class StreamConnection implements AutoCloseable {
 
   /** The tables and views into which the current client session has inserted rows. */
   private final Set<String> insertTargets = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** For the tables that the transaction has inserted into, whether a column shows the rowid. */
+  private final Map<String, Boolean> hasIntegerKey = new HashMap<>();
 
   /**
    * Whether {@code last_insert_rowid()} is known to refer to an INSERT by the current client
@@ -137,6 +145,7 @@ final class StreamConnection implements AutoCloseable {
       raw.execute(text.sql(), NO_VALUES, false, 0).close();
       if (text.verb() == StatementText.Verb.BEGIN) {
         commitFailed = false;
+        hasIntegerKey.clear();
         jdbc.setReadOnly(text.has(StatementText.Trait.READ_ONLY));
         if (expectsSerializable(text)) {
           raw.execute(SERIALIZABLE, NO_VALUES, false, 0).close();
@@ -263,6 +272,24 @@ final class StreamConnection implements AutoCloseable {
       }
     }
     return hasInserted;
+  }
+
+  /**
+   * Whether an INSERT may report its rowid. Two transactions that have read the next rowid of a
+   * table conflict. At READ COMMITTED, where clients expect no conflict, it is read only if it is
+   * the key.
+   */
+  boolean mayReadRowid(StatementText insert) throws SQLException {
+    if (!raw.isInTransaction()
+        || jdbc.getTransactionIsolation() != Connection.TRANSACTION_READ_COMMITTED) {
+      return true;
+    }
+    if (!hasIntegerKey.containsKey(insert.target())) {
+      try (RawResult key = raw.execute(HAS_INTEGER_KEY, new Object[] {insert.target()}, false, 0)) {
+        hasIntegerKey.put(insert.target(), key.next());
+      }
+    }
+    return hasIntegerKey.get(insert.target());
   }
 
   void recordWrite(StatementText text, long affectedRows) {

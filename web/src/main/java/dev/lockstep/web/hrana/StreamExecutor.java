@@ -123,10 +123,13 @@ final class StreamExecutor {
       // For a write, fetch all RETURNING rows, because counting them gives the number of affected
       // rows.
       long fetchedMax = text.changesRows() || rowsMax == HranaStatement.ALL_ROWS ? 0 : rowsMax;
-      boolean wantsKeys = wantsRowid && text.has(StatementText.Trait.VALUES);
+      boolean readsRowid = wantsRowid && connection.mayReadRowid(text);
+      boolean wantsKeys = readsRowid && text.has(StatementText.Trait.VALUES);
       RawResult result = connection.execute(text, values, wantsKeys, fetchedMax);
       try (result) {
-        deliver(text, result, wantsRowid, rowsMax, sink);
+        long count = deliver(text, result, rowsMax, sink);
+        long rowid = readsRowid ? InsertedRowid.of(text, result, count, raw()) : InsertedRowid.NONE;
+        sink.end(text.changesRows() ? count : 0, wantsRowid ? rowid : null);
       } catch (SQLException e) {
         throw text.changesRows() ? resultOfWriteLost(e) : e;
       }
@@ -138,8 +141,8 @@ final class StreamExecutor {
     }
   }
 
-  private void deliver(
-      StatementText text, RawResult result, boolean wantsRowid, long rowsMax, ResultSink sink)
+  /** Returns the number of rows that the statement has changed or returned. */
+  private long deliver(StatementText text, RawResult result, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
     List<RawResult.Column> columns = result.hasGeneratedKeys() ? List.of() : result.columns();
     sink.columns(columns);
@@ -151,8 +154,7 @@ final class StreamExecutor {
     if (!result.warning().isEmpty()) {
       sink.warning(result.warning());
     }
-    Long rowid = wantsRowid ? InsertedRowid.of(text, result, count, raw()) : null;
-    sink.end(text.changesRows() ? count : 0, rowid);
+    return count;
   }
 
   /**
