@@ -73,17 +73,17 @@ test("a link fills the editor, and does not run", async () => {
 });
 
 test("values are shown and exported exactly", async () => {
-  await runSql(page, `SELECT 9223372036854775807 a, NULL b, x'00ff' c, '=1' d, '${MARKUP}' e`);
+  await runSql(page, `SELECT 9223372036854775807 a, NULL b, '\\x00ff'::bytea c, '=1' d, '${MARKUP}' e`);
   await see(card(page, "1 row"), MARKUP);
   assert.deepEqual(await page.getByRole("cell").allTextContents(), [
     "9223372036854775807",
     "NULL",
-    "x'00ff'",
+    "\\x00ff",
     "=1",
     MARKUP,
   ]);
   const csv = await readFile(await (await download(page, "Export CSV")).path(), "utf8");
-  assert.equal(csv, `\uFEFFa,b,c,d,e\r\n9223372036854775807,,x'00ff','=1,${MARKUP}\r\n`);
+  assert.equal(csv, `\uFEFFa,b,c,d,e\r\n9223372036854775807,,\\x00ff,'=1,${MARKUP}\r\n`);
 });
 
 test("an error is marked, and ends the script and its transaction", async () => {
@@ -177,7 +177,7 @@ test("Statements shows totals and slow requests, with plans and without literals
 test("Feeds shows earlier and new changes exactly, until the feed is dropped", async () => {
   const run = connect(CONSOLE_URL, `admin:${PASSWORD}`);
   await run(
-    "CREATE TABLE note (id INTEGER PRIMARY KEY, body TEXT)",
+    "CREATE TABLE note (id BIGINT PRIMARY KEY, body TEXT)",
     `CREATE FEED "of ${MARKUP}" ON note KEEP 1 DAY`,
     "INSERT INTO note VALUES (9007199254740993, 'draft')",
   );
@@ -191,7 +191,7 @@ test("Feeds shows earlier and new changes exactly, until the feed is dropped", a
   await see(alert, MARKUP);
 });
 
-test("Diagram and Users work in SQLite's mode", async () => {
+test("Diagram shows a key, and Users grants a right", async () => {
   await visit(page, "Diagram");
   await page
     .getByRole("img", { name: `${MARKUP} (item) → stock (id)` })
@@ -245,7 +245,7 @@ test("a user without rights sees the cluster, but not what others do", async () 
   await Promise.all([page.waitForEvent("load"), click(page, "Log out admin")]);
   await logIn(page, "reader", PASSWORD);
   await see(page, "Has a leader");
-  await see(page, "SQL mode: sqlite");
+  await see(page, "SQL mode: standard");
   await see(alert, "Only administrators see faults");
   for (const name of ["Equality", "Backups"]) {
     await visit(page, name);

@@ -112,7 +112,7 @@ function slowTable(rows) {
     rows,
     [
       ["Statement", (row) => statementButton(row, showSlowRequest), "wide"],
-      ["Ended (UTC)", (row) => row.ended.replace(/\.\d+$/, "")],
+      ["Ended (UTC)", (row) => row.ended.replace(/[.+].*/, "")],
       ["Time", (row) => h("b", duration(row.millis)), "number"],
       ["Waiting", (row) => duration(row.waiting_millis), "number"],
       ["Consensus", (row) => duration(row.consensus_millis), "number"],

@@ -149,12 +149,12 @@ final class ConsoleIT {
   }
 
   @Test
-  void olderTimestampsStayInUtcAndTheUserIsTold() throws Exception {
+  void sqliteModeWorksAndItsTimestampsStayInUtcAfterTheSwitch() throws Exception {
     String chromium = findBrowser();
     try (LocalCluster node = LocalCluster.startInSqliteMode(directory.resolve("older"), 1)) {
       node.awaitLeader(PATIENCE);
       try (WebPort port = TestPorts.open(node)) {
-        runScript("older-timestamps.test.js", chromium, port);
+        runScript("switched-mode.test.js", chromium, port);
       }
     }
   }
