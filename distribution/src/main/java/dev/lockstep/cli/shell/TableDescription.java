@@ -23,6 +23,9 @@ final class TableDescription {
         'primary key' ELSE 'primary key (' || pk || ')' END FROM pragma_table_xinfo(?)
       """;
 
+  private static final String SPELLING =
+      "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE";
+
   private static final String DEFINITION =
       "SELECT sql FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE";
 
@@ -54,7 +57,9 @@ final class TableDescription {
   TableDescription(Shell shell, String typed) throws SQLException {
     this.shell = shell;
     this.names = new TypedNames(shell.connection());
-    this.table = names.relation(typed);
+    // The metadata tells upper from lower case.
+    String named = names.relation(typed);
+    this.table = rows(SPELLING, named).stream().map(List::getFirst).findAny().orElse(named);
     QualifiedName name = QualifiedName.ofStored(table);
     // In SQLite's mode, the metadata does not know the schema public.
     try (ResultSet known =
@@ -101,7 +106,7 @@ final class TableDescription {
     if (shell.format().isForPeople() && comments.values().stream().anyMatch(Objects::nonNull)) {
       headings.add("comment");
     }
-    List<List<String>> columns = rows(COLUMNS);
+    List<List<String>> columns = rows(COLUMNS, table);
     RowPrinter printer = shell.format().printer(shell.out());
     printer.columns(headings);
     for (List<String> column : columns) {
@@ -151,13 +156,13 @@ final class TableDescription {
   }
 
   private List<String> texts(String query) throws SQLException {
-    return rows(query).stream().map(row -> row.get(0)).toList();
+    return rows(query, table).stream().map(row -> row.get(0)).toList();
   }
 
   /** Runs a query whose parameter is the table's name. */
-  private List<List<String>> rows(String query) throws SQLException {
+  private List<List<String>> rows(String query, String name) throws SQLException {
     try (PreparedStatement statement = shell.connection().prepareStatement(query)) {
-      statement.setString(1, table);
+      statement.setString(1, name);
       try (ResultSet result = statement.executeQuery()) {
         List<List<String>> rows = new ArrayList<>();
         while (result.next()) {

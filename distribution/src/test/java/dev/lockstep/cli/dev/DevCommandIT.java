@@ -107,7 +107,7 @@ final class DevCommandIT {
     await()
         .atMost(PATIENCE)
         .untilAsserted(() -> {
-          try (Connection connection = DriverManager.getConnection(url + "&loginTimeout=300s");
+          try (Connection connection = DriverManager.getConnection(url + "?loginTimeout=300s");
               Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(2);
             assertThatThrownBy(() -> statement.executeQuery(endless))
@@ -167,7 +167,7 @@ final class DevCommandIT {
 
   private static String query(String url, String sql) throws SQLException {
     try (Connection connection =
-            DriverManager.getConnection(url + "&loginTimeout=300s&failoverTimeout=300s");
+            DriverManager.getConnection(url + "?loginTimeout=300s&failoverTimeout=300s");
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       assertThat(rows.next()).isTrue();
