@@ -118,5 +118,4 @@ refused 0AL01: CREATE POLICY own ON t USING (true)
 refused 0AL01: CREATE TABLE p (n INT) PARTITION BY RANGE (n)
 refused 0AL01: CREATE TABLE c (m INT) INHERITS (t)
 refused 0AL01: CREATE TABLE e (n INT, EXCLUDE (n WITH =) DEFERRABLE)
-refused 0AL01: CREATE SCHEMA shop
 refused 0AL01: SELECT id FROM t WHERE to_tsvector(tablespace) @@ to_tsquery('b')

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +19,12 @@ import java.util.Map;
  */
 final class Answers {
   static final Path FILES = Path.of("src/test/resources/answers");
-  static final Path OF_RELEASE = FILES.resolve("0.2.0.txt");
-  static final String SHOP_OF_RELEASE = "shop-0.2.0.sql";
+  static final Path OF_RELEASE = FILES.resolve("0.5.0.txt");
 
   private Answers() {}
 
   public static void main(String[] arguments) throws Exception {
     Files.writeString(OF_RELEASE, String.join("\n\n", of(Path.of(arguments[0])).values()) + "\n");
-    try (Database shop = new Database(Path.of(arguments[0], "shop.db"), true)) {
-      List<String> executed = new ArrayList<>();
-      for (String sql : statementsOf("shop.sql")) {
-        shop.run(sql).forEach(each -> executed.add(each.replace("\n", "\\n")));
-      }
-      Files.write(FILES.resolve(SHOP_OF_RELEASE), executed);
-    }
   }
 
   /** Returns a paragraph for each statement: the statement, followed by its facts. */

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * translated alike, and a new leader translates an open transaction again.
  *
  * <p>For an intended difference, copy the new answer from {@code target/answer-differences.txt} to
- * a file in {@code differences}, below a comment that gives the reason.
+ * {@code changed.txt}, below a comment that gives the reason.
  */
 final class ReleasedAnswersTest {
   @Test
@@ -49,15 +48,9 @@ final class ReleasedAnswersTest {
         actual.forEach((sql, answer) -> all.assertThat(answer).isEqualTo(expected.get(sql))));
   }
 
+  /** Returns the paragraphs after the file's heading. */
   private static List<String> differences() throws IOException {
-    List<String> differences = new ArrayList<>();
-    try (DirectoryStream<Path> topics =
-        Files.newDirectoryStream(Answers.FILES.resolve("differences"))) {
-      for (Path topic : topics) {
-        differences.addAll(List.of(paragraphs(topic)));
-      }
-    }
-    return differences;
+    return Stream.of(paragraphs(Answers.FILES.resolve("changed.txt"))).skip(1).toList();
   }
 
   private static String[] paragraphs(Path file) throws IOException {

@@ -3,6 +3,8 @@ package dev.lockstep.calcite.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
@@ -30,8 +32,13 @@ final class ReleasedFileTest {
 
   @BeforeEach
   void open(@TempDir Path directory) throws Exception {
-    shop = new Database(directory.resolve("shop.db"), true);
-    for (String sql : Answers.statementsOf(Answers.SHOP_OF_RELEASE)) {
+    Path file = directory.resolve("shop.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.createInternalTable(AccessTable.CREATE_TABLE);
+    }
+    shop = new Database(file, true);
+
+    for (String sql : Answers.statementsOf("shop-0.2.0.sql")) {
       shop.apply(sql.replace("\\n", "\n"));
     }
   }

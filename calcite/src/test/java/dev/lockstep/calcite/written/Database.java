@@ -35,6 +35,7 @@ final class Database implements AutoCloseable {
     writer = SqliteWriter.open(file);
     writer.offerSequences();
     writer.offerAllFunctions();
+    writer.createInternalTable(AccessTable.CREATE_TABLE);
     analyzer = StatementAnalyzer.open(file);
   }
 
@@ -42,12 +43,6 @@ final class Database implements AutoCloseable {
     Database database = new Database(file);
     database.run(SqlMode.SWITCH);
     return database;
-  }
-
-  /** Adds the table of users and rights, which every node's database has. */
-  void createAccessTable() throws SQLException {
-    writer.createInternalTable(AccessTable.CREATE_TABLE);
-    analyzer.schemaChanged(writer.schemaVersion());
   }
 
   Analysis analyze(String sql) throws StatementException, SQLException {

@@ -62,7 +62,7 @@ final class DefinitionStepsTest {
         CREATE INDEX ON u (abs(a));
         DROP INDEX u_expr_idx;
         ALTER TABLE u DROP CONSTRAINT u_a_key, DROP CONSTRAINT FK_u_1;
-        ALTER TABLE u DROP CONSTRAINT IF EXISTS FK_u_0
+        ALTER TABLE u DROP CONSTRAINT IF EXISTS "FK_u_0"
         """);
 
     assertThat(db.texts()).hasSize(2).noneMatch(text -> text.contains("CONSTRAINT"));

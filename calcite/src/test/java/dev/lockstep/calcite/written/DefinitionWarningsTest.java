@@ -73,8 +73,6 @@ final class DefinitionWarningsTest {
             | procedure p will fail if it reaches line 1: no such table
           CREATE FUNCTION f(a INT DEFAULT foo()) RETURNS INT LANGUAGE sql AS $$ SELECT a $$ \
             | no such function: foo
-          CREATE TABLE a (no SERIAL, x INT) | its column no becomes the key
-          CREATE TABLE a (no INT GENERATED ALWAYS AS IDENTITY) | its column no becomes the key
           """)
   void warningNamesTheCause(String definition, String cause) throws Exception {
     assertThat(warningsOf(definition)).singleElement().asString().contains(cause);

@@ -61,7 +61,7 @@ final class MigrationTest {
   void viewGetsThePresentTranslation(String dialect) throws Exception {
     plantPortions(dialect);
     int oid = view("portions").oid();
-    assertThat(db.query("SELECT q FROM portions")).containsExactly("3.33333333333333");
+    assertThat(db.query("SELECT q = 3.33333333333333 FROM portions")).containsExactly("1");
 
     assertThat(migrate()).isEmpty();
 
@@ -196,7 +196,7 @@ final class MigrationTest {
         "TIMESTAMP; (" + NOW + "); LOCALTIMESTAMP; (CURRENT_TIMESTAMP AT TIME ZONE 'UTC')",
         "TIMESTAMP; CURRENT_TIMESTAMP; ; (CURRENT_TIMESTAMP AT TIME ZONE 'UTC')",
         "DATE; CURRENT_DATE; CURRENT_DATE; (CAST(now() AT TIME ZONE 'UTC' AS DATE))",
-        "TIME; CURRENT_TIME; CURRENT_TIME; (CAST(CURRENT_TIMESTAMP AT TIME ZONE 'UTC' AS TIME))"
+        "TIME; CURRENT_TIME; CURRENT_TIME; (time('now'))"
       })
   void defaultKeepsItsStoredFormAndSaysThatItIsInUtc(
       String type, String stored, String written, String expected) throws Exception {

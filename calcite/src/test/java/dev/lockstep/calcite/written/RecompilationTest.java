@@ -198,7 +198,7 @@ final class RecompilationTest {
   @Test
   void dependentThatTheNewTypeBreaksIsNamed() throws Exception {
     db.run(TABLE + "CREATE VIEW twice AS SELECT a * 2 AS x FROM t");
-    assertThatThrownBy(() -> db.run("ALTER TABLE t ALTER a TYPE DATE"))
+    assertThatThrownBy(() -> db.run("ALTER TABLE t ALTER a TYPE BOOLEAN USING a > 0"))
         .hasMessageContaining("view twice would be invalid");
   }
 

@@ -31,8 +31,7 @@ final class SqliteNamesTest {
         INSERT INTO budget VALUES (1, 50, 'ann'), (2, 5, 'bob');
         INSERT INTO article VALUES (20)
         """);
-    // SQLite's mode stores a view as it is written, as the standard mode of 0.4.0 did with this
-    // one.
+    // SQLite's mode stores a view as it is written.
     db.run("CREATE " + VIEW);
     db.run(SqlMode.SWITCH);
   }

@@ -113,7 +113,7 @@ final class StoredCatalogTest {
   @Test
   void objectsKeepTheirOidsInAnotherSchema() throws Exception {
     ClientOptions options = ClientOptions.DEFAULT;
-    db.createAccessTable();
+
     db.run(SCHEMA + "; CREATE SCHEMA a", options);
     Set<CatalogRow> before = Set.copyOf(db.storedRows().values());
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.ProtocolClient;
@@ -11,11 +12,13 @@ import dev.lockstep.server.node.TestNodes;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that sends no types is refused wherever the type of a value would decide the result. */
 final class UntypedValuesIT {
+  private final SoftAssertions softly = new SoftAssertions();
   private ProtocolClient client;
 
   @Test
@@ -28,7 +31,8 @@ final class UntypedValuesIT {
         client.openSession();
         assertThat(
                 client.execute(
-                    "CREATE TABLE item (a DECIMAL(10,2), n NUMERIC, i INT, s TEXT, f BOOLEAN)"))
+                    "CREATE TABLE item (a DECIMAL(10,2), n NUMERIC, i INT, s TEXT, f BOOLEAN);"
+                        + " INSERT INTO item VALUES (0.30, NULL, 5, '1', true)"))
             .isInstanceOf(Executed.class);
 
         assertRefused("UPDATE item SET s = CASE WHEN f THEN ? END", new BigDecimal("1.50"));
@@ -46,12 +50,14 @@ final class UntypedValuesIT {
     } finally {
       node.stop();
     }
+    softly.assertAll();
   }
 
   private void assertRefused(String sql, Object value) throws IOException {
-    assertThat(client.execute(sql, value))
+    ServerMessage answer = client.execute(sql, value);
+    softly
+        .assertThat(answer instanceof Failure failure ? failure.sqlState() : answer)
         .as(sql)
-        .isInstanceOfSatisfying(
-            Failure.class, failure -> assertThat(failure.sqlState()).as(sql).isEqualTo("42804"));
+        .isEqualTo("42804");
   }
 }

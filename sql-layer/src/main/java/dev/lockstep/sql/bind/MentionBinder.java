@@ -21,6 +21,8 @@ import dev.lockstep.sql.type.Site;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,20 @@ public final class MentionBinder {
   /** Binds a statement as a client has written it. */
   public static Mentions of(ParsedStatement statement, Catalog catalog) throws SQLException {
     return of(statement.sql(), statement, false, catalog);
+  }
+
+  /** Whether the names in a statement mean the same columns by SQLite's rules and PostgreSQL's. */
+  public static boolean hasOneMeaning(ParsedStatement statement, Catalog catalog)
+      throws SQLException {
+    return namedColumns(of(statement.sql(), statement, true, catalog))
+        .equals(namedColumns(of(statement, catalog)));
+  }
+
+  private static Set<Mention.Column> namedColumns(Mentions mentions) {
+    return mentions
+        .of(Mention.Column.class)
+        .filter(column -> column.way() == Way.NAME)
+        .collect(Collectors.toSet());
   }
 
   private static Mentions of(

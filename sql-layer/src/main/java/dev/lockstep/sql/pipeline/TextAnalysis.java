@@ -124,7 +124,8 @@ public final class TextAnalysis implements AutoCloseable {
       String sql, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
     try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
-      return analysis.next(sql, true);
+      List<AnalyzedStatement> onSchemas = analysis.onSchemas(sql);
+      return onSchemas == null ? analysis.next(sql, true) : onSchemas;
     }
   }
 

@@ -14,7 +14,6 @@ import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
-import dev.lockstep.sql.runtime.value.ColumnType;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -135,21 +134,18 @@ public final class Migration {
           + " stays as it is stored: its text is invalid, or means something else";
     }
     List<SchemaObject> users = new ArrayList<>();
-    if (!forms.stored().equals(object.stored().sql())) {
+    if (!SqlTexts.areAlike(forms.stored(), object.stored().sql())) {
       addUsers(object, users, new HashSet<>());
     }
-    List<ObjectId> followers = new ArrayList<>();
-    for (SchemaObject user : users.reversed()) {
-      if (translate(user) != null) {
-        followers.add(user.id());
-      } else if (!keepsTypes(object, forms)) {
+    for (SchemaObject user : users) {
+      if (translate(user) == null) {
         return "%s stays as it is stored: %s relies on its types"
             .formatted(object.stored().label(), user.stored().label());
       }
     }
     overwrite(object, forms);
-    for (ObjectId follower : followers) {
-      follow(workspace.model().object(follower), object);
+    for (SchemaObject user : users.reversed()) {
+      follow(workspace.model().object(user.id()), object);
     }
     return null;
   }
@@ -190,7 +186,9 @@ public final class Migration {
   /** Returns null unless the present translation keeps a view's columns, or a trigger's values. */
   private Forms translate(SchemaObject object) throws StatementException, SQLException {
     String written =
-        hasSource(object) && object.parsedWritten() != null
+        hasSource(object)
+                && object.parsedWritten() != null
+                && !OldText.dependsOnNameRules(object, workspace.catalog())
             ? OldText.withJoinOrder(object, workspace.catalog())
             : null;
     if (written == null) {
@@ -202,7 +200,9 @@ public final class Migration {
           object,
           readsClockInUtc
               ? UtcClocks.pinned(
-                  written, text -> Retranslation.of(object.stored(), text, workspace))
+                  written,
+                  object.stored().sql(),
+                  text -> Retranslation.of(object.stored(), text, workspace))
               : written);
     }
     List<String> names = columnNames(object.stored().sql());
@@ -237,21 +237,6 @@ public final class Migration {
       return view.columns().isEmpty() ? labels : view.columns();
     } catch (InvalidStatementException broken) {
       return null;
-    }
-  }
-
-  private boolean keepsTypes(SchemaObject view, Forms forms) throws SQLException {
-    Definition.CreateView next =
-        (Definition.CreateView) SqlTexts.tryParse(forms.written(), Dialect.EXTENDED);
-    List<ColumnType> before = resultTypes("SELECT * FROM " + SqlNames.quoted(view.name()));
-    return !before.isEmpty() && before.equals(resultTypes(next.query().span().in(forms.written())));
-  }
-
-  private List<ColumnType> resultTypes(String query) throws SQLException {
-    try {
-      return workspace.compile(query).getFirst().mode().resultTypes();
-    } catch (StatementException invalid) {
-      return List.of();
     }
   }
 

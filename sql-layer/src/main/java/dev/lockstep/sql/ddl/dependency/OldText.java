@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.dependency;
 
+import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.source.SqlTexts;
@@ -20,6 +21,15 @@ import java.util.stream.Collectors;
 /** Knows where the text of a view or trigger meant something else to an earlier translation. */
 final class OldText {
   private OldText() {}
+
+  /**
+   * Whether a name would find another column. An object without a dialect may be from SQLite's
+   * kind, or from a release that resolved names as SQLite does.
+   */
+  static boolean dependsOnNameRules(SchemaObject object, Catalog catalog) throws SQLException {
+    return object.row().dialect() == null
+        && !MentionBinder.hasOneMeaning(object.parsedWritten(), catalog);
+  }
 
   /** Whether {@code *} stands over USING or NATURAL, whose columns may be in SQLite's order. */
   static boolean dependsOnJoinOrder(SchemaObject object) {

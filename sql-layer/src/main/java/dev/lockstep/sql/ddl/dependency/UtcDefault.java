@@ -35,7 +35,9 @@ public record UtcDefault(Catalog catalog, CatalogTable table, CatalogTable.Colum
   /** Returns a text that says what the stored form does, or null if there is none. */
   public String truthfulText() throws SQLException {
     Clocks.Clock stored = Clocks.storedAs(written());
-    String text = UtcClocks.pinned(stored == null ? written() : stored.name(), this::lowered);
+    String text =
+        UtcClocks.pinned(
+            stored == null ? written() : stored.name(), column.defaultText(), this::lowered);
     return followsZone(text) ? null : text;
   }
 

@@ -78,11 +78,18 @@ final class ClocksTest {
   }
 
   @Test
-  void textColumnGetsWholeSeconds() throws Exception {
+  void storedTriggerGoesOnWritingWholeSecondsIntoATextColumn() throws Exception {
     writer.execute("CREATE TABLE t (a VARCHAR(19))");
+    String trigger =
+        "CREATE TRIGGER r AFTER DELETE ON t BEGIN INSERT INTO t VALUES (coalesce(NULL,"
+            + " CURRENT_TIMESTAMP)); END";
 
-    assertThat(at(10_120, "INSERT INTO t VALUES (coalesce(NULL, localtimestamp)) RETURNING a"))
-        .endsWith(":10");
+    assertThat(
+            StandardTranslator.forStored(SchemaReader.catalogOf(writer.connection()))
+                .translate(ParsedStatement.of(trigger, Dialect.SQLITE))
+                .sql())
+        .contains("CURRENT_TIMESTAMP")
+        .doesNotContain("subsec");
   }
 
   @ParameterizedTest

@@ -60,8 +60,8 @@ final class MetaDataCostIT {
 
       statement.execute(
           """
-          CREATE TABLE "Shop" (b INT, a INT, PRIMARY KEY (a, b));
-          CREATE TABLE "Shop_Item" (a INT, b INT, FOREIGN KEY (b, a) REFERENCES "Shop" (b, a));
+          CREATE TABLE Shop (b INT, a INT, PRIMARY KEY (a, b));
+          CREATE TABLE "Shop_Item" (a INT, b INT, FOREIGN KEY (b, a) REFERENCES shop (b, a));
           CREATE VIEW shopxitem AS SELECT a FROM "Shop_Item"
           """);
       String join = "information_schema.tables t LEFT JOIN information_schema.columns c";

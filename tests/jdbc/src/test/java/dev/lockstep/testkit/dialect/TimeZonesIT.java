@@ -106,8 +106,8 @@ final class TimeZonesIT {
         "CREATE INDEX by_sold ON sale (sold)",
         "CREATE INDEX by_noted ON sale (noted)",
         "CREATE INDEX by_due ON sale (due)",
-        "CREATE INDEX by_day ON sale ((sold::date))",
-        "CREATE INDEX by_month ON sale (date_trunc('month', sold))",
+        "CREATE INDEX by_day ON sale (((sold AT TIME ZONE 'UTC')::date))",
+        "CREATE INDEX by_month ON sale (date_trunc('month', sold AT TIME ZONE 'UTC'))",
         "INSERT INTO sale (sold) VALUES ('2026-01-31 20:00')");
     execute(tokyo, "ALTER TABLE sale ALTER COLUMN noted TYPE TIMESTAMP(3)");
 
@@ -128,7 +128,8 @@ final class TimeZonesIT {
     assertThat(values(tokyo, day)).containsExactly("1");
     assertThat(values(tokyo, month)).containsExactly("1");
     assertThat(values(utc, day)).containsExactly("0");
-    assertThat(values(utc, "EXPLAIN QUERY PLAN " + month))
+    assertThat(
+            values(utc, "EXPLAIN QUERY PLAN " + month.replace("sold", "sold AT TIME ZONE 'UTC'")))
         .anyMatch(step -> step.contains("by_month"));
   }
 
@@ -152,7 +153,7 @@ final class TimeZonesIT {
     }
 
     assertThat(values(utc, "SELECT concat_ws(', ', at, ends, day) FROM shift"))
-        .containsExactly("2026-01-31 20:00:00, 2026-02-01 04:00:00, 2026-02-01");
+        .containsExactly("2026-01-31 20:00:00+00, 2026-02-01 04:00:00+00, 2026-02-01");
   }
 
   @Test
@@ -179,7 +180,7 @@ final class TimeZonesIT {
     }
   }
 
-  /** The switch keeps no text that the two kinds would group differently. */
+  /** The view that stays has a name that means another column by PostgreSQL's rules. */
   @Test
   void definitionsFromSqlitesKindAreMigratedOrRefused(@TempDir Path data) throws Exception {
     try (LocalCluster other = LocalCluster.startInSqliteMode(data, 1)) {
@@ -191,8 +192,9 @@ final class TimeZonesIT {
             "CREATE TRIGGER old_day AFTER INSERT ON old BEGIN UPDATE old SET day = CURRENT_DATE;"
                 + " END",
             "CREATE VIEW today AS SELECT count(*) FROM old WHERE at >= '2026-02-01'",
-            "CREATE VIEW textless AS SELECT CURRENT_DATE AS d, 1 + 2 || 3 AS n",
-            "CREATE VIEW outer_view AS SELECT d FROM textless",
+            "CREATE VIEW staying AS SELECT CURRENT_DATE AS d FROM old WHERE EXISTS (SELECT n AS id"
+                + " FROM (SELECT 1 AS n) WHERE id > 0)",
+            "CREATE VIEW outer_view AS SELECT d FROM staying",
             "ALTER DATABASE SET sql_mode = standard");
       }
       try (Connection session =
@@ -208,7 +210,7 @@ final class TimeZonesIT {
                 values(session, "SELECT count(*) FROM old WHERE noted <= now() AT TIME ZONE 'UTC'"))
             .containsExactly("1");
         assertThatThrownBy(() -> execute(session, "SELECT * FROM outer_view"))
-            .hasMessageContaining("the view textless computes in UTC")
+            .hasMessageContaining("the view staying computes in UTC")
             .hasFieldOrPropertyWithValue("SQLState", "55000");
       }
     }

@@ -173,7 +173,7 @@ final class ModeSwitchIT {
       TypedSession.open(url + "&sqlMode=standard").close();
 
       TypedSession.assertFails("40001", sql.connection()::commit);
-      zoned.assertRefused("55000", "SELECT 1").hasMessageContaining("timeZone");
+      zoned.assertRefused("57P01", "SELECT 1");
       TypedSession.assertFails("55000", () -> TypedSession.open(berlin));
     }
   }

@@ -49,6 +49,7 @@ final class ParseCountTest {
           // Stages that read the lowered text.
           "lower\\.analytical\\.QueryTranslation#translate",
           "pipeline\\.(LockingCompiler#lockRows|SubqueryLock#.*|StoredNowRules#.*)",
+          "pipeline\\.sqlitemode\\.StandardSql#nextValue",
           "facts\\..*");
 
   /** The only ways from the binder to the parser. */

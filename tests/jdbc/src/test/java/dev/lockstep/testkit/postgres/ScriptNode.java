@@ -37,7 +37,7 @@ final class ScriptNode implements AutoCloseable {
   }
 
   /**
-   * Runs a client whose URL ends with some further properties, such as {@code &autosave=always}.
+   * Runs a client whose URL ends with some further properties, such as {@code &currentSchema=app}.
    */
   void withEmptyDatabase(String properties, Client client) throws SQLException {
     String database = "script" + ++created;

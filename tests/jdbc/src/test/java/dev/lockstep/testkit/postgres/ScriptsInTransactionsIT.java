@@ -26,9 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @ExtendWith(InUtc.class)
 final class ScriptsInTransactionsIT {
-  /** Some scripts go on after a refusal inside their own transaction. */
-  private static final String PROPERTIES = "&autosave=always";
-
   private static final Pattern WRITES =
       Pattern.compile("(?i)^(INSERT|UPDATE|DELETE|MERGE|WITH|CALL|DO)\\b|\\bFOR (UPDATE|SHARE)\\b");
   private static final Pattern BEGINS =
@@ -60,7 +57,7 @@ final class ScriptsInTransactionsIT {
   @ParameterizedTest
   @MethodSource("dev.lockstep.testkit.postgres.Script#chosen")
   void answersAreTheRecordedOnes(Script script) throws SQLException {
-    node.withEmptyDatabase(PROPERTIES, connection -> run(script, connection));
+    node.withEmptyDatabase("", connection -> run(script, connection));
 
     assertThat(String.join("\n", unexpected)).as("unexpected answers").isEmpty();
   }
