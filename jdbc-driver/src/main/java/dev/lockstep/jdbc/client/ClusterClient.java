@@ -27,6 +27,7 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -564,6 +565,10 @@ public final class ClusterClient implements AutoCloseable {
     if (session.equals(lockSession)) {
       lockSession = SessionId.NONE;
     }
+  }
+
+  Optional<Link> openBesideLeader(long deadline) {
+    return links.openBesideLeader(deadline);
   }
 
   Cluster cluster() {

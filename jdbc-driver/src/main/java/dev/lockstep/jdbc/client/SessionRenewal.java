@@ -40,10 +40,9 @@ final class SessionRenewal {
   private static void renew(Cluster cluster, List<ClusterClient> clients) {
     long deadline = System.nanoTime() + CLUSTER_NANOS;
     List<ClusterClient> left = new ArrayList<>(clients);
-    NodeFinder finder = new NodeFinder(cluster, clients.get(0).options());
     try {
       while (!left.isEmpty() && deadline - System.nanoTime() > 0) {
-        Optional<Link> link = finder.openLeader(deadline, true, () -> false);
+        Optional<Link> link = openLeader(cluster, left, deadline);
         if (link.isEmpty()) {
           return;
         }
@@ -59,6 +58,30 @@ final class SessionRenewal {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Connects beside one of the clients, or else logs in as one of them. Their passwords may have
+   * changed since they connected, so a refusal of one says nothing about the others.
+   */
+  private static Optional<Link> openLeader(
+      Cluster cluster, List<ClusterClient> clients, long deadline)
+      throws SQLException, InterruptedException {
+    for (ClusterClient client : clients) {
+      Optional<Link> link = client.openBesideLeader(deadline);
+      if (link.isPresent()) {
+        return link;
+      }
+    }
+    SQLException refusal = null;
+    for (ClusterClient client : clients) {
+      try {
+        return new NodeFinder(cluster, client.options()).openLeader(deadline, true, () -> false);
+      } catch (SQLException e) {
+        refusal = e;
+      }
+    }
+    throw refusal;
   }
 
   /**

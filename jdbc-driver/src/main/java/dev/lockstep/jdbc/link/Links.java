@@ -133,6 +133,15 @@ public final class Links {
     return opened;
   }
 
+  /**
+   * Opens a second connection to the leader without a login, for renewing sessions. Returns empty
+   * unless this client is connected to the leader. Any thread may call this method.
+   */
+  public Optional<Link> openBesideLeader(long deadline) {
+    Link open = leaderIfOpen();
+    return open == null ? Optional.empty() : finder.openBesideLeader(open, deadline);
+  }
+
   /** Like {@link #toLeader}, but returns a connection to any node that may serve a read. */
   public Optional<Link> toReader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
@@ -202,7 +211,7 @@ public final class Links {
     }
     long deadline =
         System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.connectTimeoutMillis());
-    try (Link side = finder.open(request.address(), deadline)) {
+    try (Link side = finder.openBeside(request.link(), deadline)) {
       request.cancel(side, deadline);
     } catch (IOException e) {
       throw DriverSqlState.CANCELED.exception("the statement could not be cancelled", e);

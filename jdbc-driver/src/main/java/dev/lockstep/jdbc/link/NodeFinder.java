@@ -53,7 +53,15 @@ public final class NodeFinder {
 
   private volatile boolean isSwitched;
 
+  /** The value of {@link Hello#BESIDE}, or null. */
+  private final String beside;
+
   public NodeFinder(Cluster cluster, ClientOptions options) {
+    this(cluster, options, null);
+  }
+
+  private NodeFinder(Cluster cluster, ClientOptions options, String beside) {
+    this.beside = beside;
     this.cluster = cluster;
     this.options = options;
   }
@@ -70,6 +78,9 @@ public final class NodeFinder {
     Map<String, String> properties = new LinkedHashMap<>(options.properties());
     if (!cluster.id().isEmpty()) {
       properties.put(Hello.KNOWN_CLUSTER, cluster.id());
+    }
+    if (beside != null) {
+      properties.put(Hello.BESIDE, beside);
     }
     return new Hello(
         Frame.OLDEST_VERSION, Frame.VERSION, options.database(), options.user(), properties);
@@ -194,6 +205,33 @@ public final class NodeFinder {
     return Optional.ofNullable(notServing);
   }
 
+  /**
+   * Opens a second connection to the node of {@code owner}, which can cancel requests and renew
+   * sessions. It needs no login, which would fail if the password has changed.
+   */
+  Link openBeside(Link owner, long deadline) throws IOException {
+    return new NodeFinder(cluster, options, owner.welcome().connectionKey())
+        .open(owner.address(), deadline);
+  }
+
+  /** Like {@link #openBeside}, if {@code owner} leads to the presumed leader, and that answers. */
+  Optional<Link> openBesideLeader(Link owner, long deadline) {
+    if (!cluster.leader().equals(Optional.of(owner.address()))) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(openBeside(owner, expectedBy(deadline)));
+    } catch (IOException e) {
+      cluster.notLeading(owner.address());
+      return Optional.empty();
+    }
+  }
+
+  private static long expectedBy(long deadline) {
+    long expectedBy = System.nanoTime() + EXPECTED_NANOS_MAX;
+    return expectedBy - deadline < 0 ? expectedBy : deadline;
+  }
+
   /** Connects to the given node. */
   Link open(NodeAddress address, long deadline) throws IOException {
     long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -308,8 +346,7 @@ public final class NodeFinder {
       return Optional.empty();
     }
     try {
-      long expectedBy = System.nanoTime() + EXPECTED_NANOS_MAX;
-      Link link = open(expected.get(), expectedBy - deadline < 0 ? expectedBy : deadline);
+      Link link = open(expected.get(), expectedBy(deadline));
       if (leads(link)) {
         return Optional.of(link);
       }

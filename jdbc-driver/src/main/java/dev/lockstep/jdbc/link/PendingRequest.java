@@ -17,8 +17,8 @@ final class PendingRequest {
     this.link = link;
   }
 
-  NodeAddress address() {
-    return link.address();
+  Link link() {
+    return link;
   }
 
   /**
