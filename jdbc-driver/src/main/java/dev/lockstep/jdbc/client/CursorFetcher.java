@@ -142,12 +142,24 @@ final class CursorFetcher {
             again.readOnly() && options.readTarget() != ReadTarget.PRIMARY);
     List<StatementResult> results = sender.executed(answer).results();
     RowSet rows = results.size() == 1 ? results.get(0).rows() : null;
-    if (rows == null || !rows.columns().equals(cursor.columns())) {
+    if (rows == null || !continues(cursor, rows, inTransaction && !transaction.isReadOnly())) {
       throw DriverSqlState.TRANSACTION_LOST.exception(
           "the node of the result was lost, and the result has other columns now");
     }
     cursor.movedTo(answer.link(), rows.cursor());
     return new Rows(rows.batch(), rows.cursor() == 0);
+  }
+
+  /**
+   * Returns whether the rows have the cursor's columns.
+   *
+   * @param isReplayed whether the node has found the result by its fingerprint, among those of a
+   *     replayed transaction. It then describes the columns as SQLite does, unlike at first
+   */
+  private static boolean continues(Cursor cursor, RowSet rows, boolean isReplayed) {
+    return isReplayed
+        ? rows.columns().size() == cursor.columns().size()
+        : rows.columns().equals(cursor.columns());
   }
 
   void close(Cursor cursor) {

@@ -346,42 +346,32 @@ final class Catalog {
    * @param table as for {@link #primaryKeys}
    */
   List<IndexColumn> indexes(String table, boolean uniqueOnly) throws SQLException {
-    List<IndexColumn> columns =
-        query(
-            "SELECT t.name, i.name, i.\"unique\", x.seqno + 1, x.name, x.\"desc\", (SELECT sql FROM"
-                + " sqlite_schema WHERE type = 'index' AND name = i.name) "
-                + TABLES.replace(
-                    "pragma_table_list t",
-                    "pragma_table_list t, pragma_index_list(t.name, 'main') i,"
-                        + " pragma_index_xinfo(i.name, 'main') x")
-                + " AND t.type <> 'view' AND x.key = 1 AND i.\"unique\" >= ?"
-                // The nodes keep these companions beside an index.
-                + " AND i.name NOT GLOB '*_lockstep_key_????????'"
-                + " ORDER BY i.\"unique\" DESC, i.name, x.seqno",
-            row -> {
-              IndexDeclaration declared = IndexDeclaration.of(row.getString(7));
-              String column = row.getString(5);
-              String order = row.getInt(6) != 0 ? "D" : "A";
-              return new IndexColumn(
-                  row.getString(1),
-                  row.getString(2),
-                  row.getInt(3) != 0,
-                  row.getInt(4),
-                  column == null ? declared.term(row.getInt(4)) : column,
-                  declared.isInverted() ? null : order,
-                  declared.condition());
-            },
-            exactly(table),
-            uniqueOnly ? 1 : 0);
-    return source.isStandardMode() ? KeyIndexes.named(columns, declarations(table)) : columns;
-  }
-
-  /** Returns the declarations of the tables that may have named constraints, by table name. */
-  private Map<String, TableDeclaration> declarations(String table) throws SQLException {
-    return byName(
-        "SELECT name, sql FROM sqlite_schema AS stored_schema WHERE type = 'table'"
-            + " AND name LIKE ? ESCAPE '\\' AND sql LIKE '%CONSTRAINT%' ORDER BY name",
-        row -> TableDeclaration.of(row.getString(2)), exactly(table));
+    return query(
+        "SELECT t.name, i.name, i.\"unique\", x.seqno + 1, x.name, x.\"desc\", (SELECT sql FROM"
+            + " sqlite_schema WHERE type = 'index' AND name = i.name) "
+            + TABLES.replace(
+                "pragma_table_list t",
+                "pragma_table_list t, pragma_index_list(t.name, 'main') i,"
+                    + " pragma_index_xinfo(i.name, 'main') x")
+            + " AND t.type <> 'view' AND x.key = 1 AND i.\"unique\" >= ?"
+            // The nodes keep these companions beside an index.
+            + " AND i.name NOT GLOB '*_lockstep_key_????????'"
+            + " ORDER BY i.\"unique\" DESC, i.name, x.seqno",
+        row -> {
+          IndexDeclaration declared = IndexDeclaration.of(row.getString(7));
+          String column = row.getString(5);
+          String order = row.getInt(6) != 0 ? "D" : "A";
+          return new IndexColumn(
+              row.getString(1),
+              row.getString(2),
+              row.getInt(3) != 0,
+              row.getInt(4),
+              column == null ? declared.term(row.getInt(4)) : column,
+              declared.isInverted() ? null : order,
+              declared.condition());
+        },
+        exactly(table),
+        uniqueOnly ? 1 : 0);
   }
 
   /**

@@ -2,10 +2,7 @@ package dev.lockstep.jdbc.metadata;
 
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,11 +11,9 @@ import java.util.Set;
  *
  * @param primaryKey the primary key's constraint name, or null
  * @param foreignKeys the foreign keys in declaration order
- * @param keyNames the names of primary and unique keys, by their columns in lower case
  */
-record TableDeclaration(
-    String primaryKey, List<ForeignKey> foreignKeys, Map<List<String>, String> keyNames) {
-  private static final TableDeclaration NONE = new TableDeclaration(null, List.of(), Map.of());
+record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
+  private static final TableDeclaration NONE = new TableDeclaration(null, List.of());
 
   /** The keywords that begin a table constraint instead of a column definition. */
   private static final Set<String> CONSTRAINTS =
@@ -47,22 +42,12 @@ record TableDeclaration(
     }
     Reader reader = new Reader();
     DeclarationParts.of(DriverSqlToken.of(sql), 0).parts().forEach(reader::read);
-    return new TableDeclaration(
-        reader.primaryKey, List.copyOf(reader.foreignKeys), Map.copyOf(reader.keyNames));
+    return new TableDeclaration(reader.primaryKey, List.copyOf(reader.foreignKeys));
   }
 
   /** Returns the primary key's declared name, or {@code PK_} plus the table name if it has none. */
   String primaryKeyOf(String table) {
     return primaryKey == null ? "PK_" + table : primaryKey;
-  }
-
-  /** Returns the declared name of the primary or unique key on these columns, or null. */
-  String keyOn(List<String> columns) {
-    return keyNames.get(lowerCase(columns));
-  }
-
-  private static List<String> lowerCase(List<String> names) {
-    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
   }
 
   /**
@@ -85,7 +70,7 @@ record TableDeclaration(
   /** Collects the keys from column definitions and table constraints. */
   private static final class Reader {
     private final List<ForeignKey> foreignKeys = new ArrayList<>();
-    private final Map<List<String>, String> keyNames = new HashMap<>();
+
     private String primaryKey;
 
     void read(List<DriverSqlToken> part) {
@@ -105,10 +90,6 @@ record TableDeclaration(
           name = part.get(++i).text();
         } else if (word.equals("PRIMARY") || word.equals("UNIQUE")) {
           primaryKey = word.equals("PRIMARY") ? name : primaryKey;
-          if (name != null) {
-            List<String> columns = ofTable ? keyColumns(part, i) : List.of(part.get(0).text());
-            keyNames.putIfAbsent(lowerCase(columns), name);
-          }
           name = null;
         } else if (word.equals("REFERENCES")) {
           foreignKeys.add(new ForeignKey(name, DatabaseMetaData.importedKeyNotDeferrable));
@@ -121,18 +102,6 @@ record TableDeclaration(
           name = null;
         }
       }
-    }
-
-    /** Returns the columns that are listed after the keyword UNIQUE or PRIMARY. */
-    private static List<String> keyColumns(List<DriverSqlToken> part, int keyword) {
-      int open = keyword + (part.get(keyword).is("PRIMARY") ? 2 : 1);
-      if (open >= part.size() || !part.get(open).is("(")) {
-        return List.of();
-      }
-      return DeclarationParts.of(part, open).parts().stream()
-          .flatMap(column -> column.stream().limit(1))
-          .map(DriverSqlToken::text)
-          .toList();
     }
 
     private void defer(List<DriverSqlToken> part, int position) {

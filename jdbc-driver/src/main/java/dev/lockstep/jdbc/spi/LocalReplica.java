@@ -48,9 +48,7 @@ public interface LocalReplica extends AutoCloseable {
         Requirements requirements);
 
     /** Returns the feed's position in this snapshot, or 0 if that is unknown. */
-    default long position() {
-      return 0;
-    }
+    long position();
 
     @Override
     void close();

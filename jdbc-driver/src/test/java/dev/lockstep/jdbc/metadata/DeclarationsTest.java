@@ -6,7 +6,6 @@ import static java.sql.DatabaseMetaData.importedKeyNotDeferrable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.jdbc.metadata.TableDeclaration.ForeignKey;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,18 +59,6 @@ final class DeclarationsTest {
         .isEqualTo(new ForeignKey("FK_t_2", importedKeyInitiallyDeferred));
     assertThat(table.foreignKey("t", 3))
         .isEqualTo(new ForeignKey("FK_t_3", importedKeyNotDeferrable));
-  }
-
-  @Test
-  void keysAreFoundByTheirColumns() {
-    TableDeclaration table =
-        TableDeclaration.of(
-            "CREATE TABLE t(a TEXT[] CONSTRAINT one UNIQUE, b UNIQUE CHECK (b::int > 0),"
-                + " CONSTRAINT two UNIQUE (\"B\" DESC, a))");
-
-    assertThat(table.keyOn(List.of("a"))).isEqualTo("one");
-    assertThat(table.keyOn(List.of("b", "a"))).isEqualTo("two");
-    assertThat(table.keyOn(List.of("b"))).isNull();
   }
 
   @Test

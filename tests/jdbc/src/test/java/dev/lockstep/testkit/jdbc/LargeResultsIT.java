@@ -171,7 +171,12 @@ final class LargeResultsIT {
   @Test
   void errorInARowThatIsNotFetchedYetIsNoConflict() throws SQLException {
     try (ResultSet rows =
-        open("SELECT " + COLUMNS + ", json(iif(id < " + ROWS + ", id, '{')) FROM t ORDER BY id")) {
+        open(
+            "SELECT "
+                + COLUMNS
+                + ", json(iif(id < "
+                + ROWS
+                + ", id::text, '{')) FROM t ORDER BY id")) {
       assertThat(rows.next()).isTrue();
 
       assertThatThrownBy(() -> update(CHANGE_LAST)).hasMessageContaining("malformed JSON");
@@ -485,6 +490,7 @@ final class LargeResultsIT {
       if (beforeWrite) {
         asAnother(change);
         assertFails(() -> update(CHANGE_LAST), "40001");
+        connection.rollback();
       } else {
         update(CHANGE_LAST);
         asAnother(change);

@@ -105,8 +105,9 @@ final class ReadsBesideWritesIT {
   private void stall(String node) throws SQLException {
     writer = DriverManager.getConnection(cluster.jdbcUrl(leader));
     write(SCHEMA);
-    String properties = node.equals(leader) ? "" : "?targetServerType=any&readOnly=true";
-    reader = DriverManager.getConnection(cluster.jdbcUrl(node) + properties);
+    String properties = node.equals(leader) ? "" : "&targetServerType=any&readOnly=true";
+    reader =
+        DriverManager.getConnection(cluster.jdbcUrl(node) + "?isolation=serializable" + properties);
     assertThat(read("SELECT n FROM other")).isEqualTo(7);
     cluster.tamper(
         node,
