@@ -255,11 +255,6 @@ final class Application implements AutoCloseable {
     }
   }
 
-  /** Throws unless a copy of the database has all writes. The writers must have ended. */
-  void checkCopy(String copyUrl) throws SQLException {
-    checkRestored(copyUrl, tokens.allAcknowledged());
-  }
-
   private static void checkCounter(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row =

@@ -253,7 +253,7 @@ final class Cluster implements AutoCloseable {
     });
   }
 
-  private Result run(Path home, String... arguments) throws Exception {
+  Result run(Path home, String... arguments) throws Exception {
     Path output = work.resolve("last-command.log");
     Process process = program(home, arguments).redirectOutput(output.toFile()).start();
     try {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The release's read replica, Kafka connector, web port, dump and import. Most greet a node without
+ * The release's read replica, Kafka connector, web port and import. Most greet a node without
  * a dialect. Each must answer under new leaders as it did under the release's.
  */
 final class Companions implements AutoCloseable {
@@ -144,10 +144,23 @@ final class Companions implements AutoCloseable {
     return body.replaceAll("\"(query_duration_ms|replication_index)\":[^,}]*", "");
   }
 
-  /** Copies the database with the release's commands, and returns the copy's name. */
-  String dumpAndImport(Path oldHome) throws Exception {
+  /** Lets the release dump the database, while it leads. */
+  void dump(Path oldHome) throws Exception {
+    cluster.require(oldHome, "dump", cluster.url(), work.resolve("dump.sql").toString());
+  }
+
+  /** A new leader must refuse the release's dump, which would lack serial keys and comments. */
+  void checkThatDumpIsRefused(Path oldHome) throws Exception {
+    Cluster.Result result =
+        cluster.run(oldHome, "dump", cluster.url(), work.resolve("late.sql").toString());
+    if (result.exitCode() == 0 || !result.output().contains("would be incomplete")) {
+      throw new AssertionError("the release's dump was not refused: " + result.output());
+    }
+  }
+
+  /** Lets the release import its dump, and returns the copy's name. */
+  String importDump(Path oldHome) throws Exception {
     String dump = work.resolve("dump.sql").toString();
-    cluster.require(oldHome, "dump", cluster.url(), dump);
     Rows.of(writer, "CREATE DATABASE copy");
     cluster.require(oldHome, "import", dump, cluster.url("copy"));
     try (Connection copy =
@@ -155,7 +168,7 @@ final class Companions implements AutoCloseable {
       answers.put("the imported rows", Rows.of(writer, ALL));
       expectAsBefore("the imported rows", Rows.of(copy, ALL));
     }
-    report("the release's dump and import");
+    report("the release's import");
     return "copy";
   }
 

@@ -63,7 +63,7 @@ public final class FullStopTest {
     cluster.start("n2", newHome);
     cluster.makeLeader("n1");
     Cluster.Result refused = cluster.sql(cluster.url() + "?loginTimeout=5s", "SELECT 1");
-    if (refused.exitCode() == 0 || !refused.output().contains("upgrade or remove n3")) {
+    if (refused.exitCode() == 0 || !refused.output().matches("(?s).*serves from format.*n3.*")) {
       throw new AssertionError("two of three nodes have answered: " + refused.output());
     }
     Progress.print("two new nodes serve nothing: " + refused.output());

@@ -1,4 +1,5 @@
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -57,6 +58,7 @@ public final class UpgradeTest {
     checkWithLeader("n3", "three old nodes");
     companions.checkWebPort("an old leader", "n3");
     restores.addBackup(oldHome, backup);
+    Set<String> dumped = application.pauseFor(() -> companions.dump(oldHome));
     application.awaitWrites();
     restores.addMoment("before the upgrade");
     upgrade("n1");
@@ -79,7 +81,8 @@ public final class UpgradeTest {
     cluster.verify();
     Progress.print(application.check());
     companions.checkReplicaAndKafka("after the failover");
-    application.checkCopy(cluster.url(companions.dumpAndImport(oldHome)));
+    companions.checkThatDumpIsRefused(oldHome);
+    application.checkRestored(cluster.url(companions.importDump(oldHome)), dumped);
     restores.checkAll();
     companions.requireSameAnswers();
   }

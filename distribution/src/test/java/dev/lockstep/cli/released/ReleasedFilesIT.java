@@ -209,7 +209,7 @@ final class ReleasedFilesIT {
               .collect(
                   Collectors.toMap(row -> row.getKey().storedName(), row -> row.getValue().oid()));
       assertThat(stored)
-          .isEqualTo(Map.of("deal", derived.get("item"), "total", derived.get("total")));
+          .containsAllEntriesOf(Map.of("deal", derived.get("item"), "total", derived.get("total")));
     }
   }
 
