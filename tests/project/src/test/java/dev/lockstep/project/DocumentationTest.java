@@ -141,7 +141,7 @@ final class DocumentationTest {
             .flatMap(row -> MODULE.matcher(row).results())
             .map(found -> found.group(1))
             .toList();
-    assertThat(named).hasSize(11).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
+    assertThat(named).hasSize(9).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
   }
 
   @Test
