@@ -81,7 +81,8 @@ class EmbeddedNodeIT {
 
   @Test
   void furtherDatabaseKeepsTheNodeRunningAndOutlivesIt() throws Exception {
-    String billing = url() + "?database=billing";
+    // In SQLite's kind, the metadata has the URL with which to connect again.
+    String billing = url() + "?database=billing&sqlMode=sqlite";
     assertThatThrownBy(() -> sum(billing)).hasFieldOrPropertyWithValue("SQLState", "3D000");
     execute(
         url(), "CREATE DATABASE billing", "CREATE TABLE t (a INTEGER)", "INSERT INTO t VALUES (1)");

@@ -24,7 +24,7 @@ final class LeftOutZoneTest {
       List.of(
           "CREATE TABLE booking (starts timestamptz, note text)",
           "CREATE INDEX by_start ON booking (starts)",
-          "INSERT INTO booking (starts) VALUES ('2024-01-01 10:00:00'), ('2024-01-02 10:00:00')",
+          "INSERT INTO booking (starts) VALUES ('2024-01-01 10:00+00'), ('2024-01-02 10:00+00')",
           "ANALYZE");
 
   /** For an index with samples, SQLite computes the query's constant when it compiles the query. */

@@ -212,7 +212,9 @@ final class SingleNodeIT {
 
     assertThat(failure.kind()).isEqualTo(FailureKind.STATEMENT);
     assertThat(failure.vendorCode()).isEqualTo(19);
-    assertThat(failure.message()).isEqualTo("UNIQUE constraint failed: item.id");
+    assertThat(failure.message())
+        .startsWith("UNIQUE constraint failed: item.id")
+        .endsWith("violates unique constraint \"item_pkey\"");
   }
 
   @Test
