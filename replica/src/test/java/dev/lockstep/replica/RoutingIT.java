@@ -156,6 +156,7 @@ final class RoutingIT extends ShopFixture {
 
       assertThatThrownBy(() -> rows(transaction, "SELECT note FROM orders"))
           .hasFieldOrPropertyWithValue("SQLState", "40001");
+      transaction.rollback();
       assertThat(remoteRows(transaction, RemoteReason.TRANSACTION, NAMES))
           .containsExactly("tea", "roast");
     }

@@ -5,7 +5,6 @@ import static dev.lockstep.replica.Replicas.execute;
 import static dev.lockstep.replica.Replicas.status;
 import static dev.lockstep.replica.Replicas.url;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.runtime.connection.SqliteVersion;
 import dev.lockstep.testkit.LocalCluster;
@@ -105,7 +104,7 @@ final class SameAnswersIT {
       main(url(cluster), directory.resolve("here").toString());
 
       if (isStandardMode) {
-        assertDecimalIsRefusedForAnInteger(url(url(cluster), directory.resolve("here")));
+        assertDecimalIsNoInteger(node, url(url(cluster), directory.resolve("here")));
       }
 
       Path output = directory.resolve("output.txt");
@@ -142,13 +141,16 @@ final class SameAnswersIT {
     System.out.println("compared on SQLite " + SqliteVersion.requireSafe());
   }
 
-  private static void assertDecimalIsRefusedForAnInteger(String replicaUrl) throws SQLException {
-    String halves = "SELECT coalesce(id, ?) / 2 FROM product";
+  private static void assertDecimalIsNoInteger(Connection node, String replicaUrl)
+      throws SQLException {
+    String halves = "SELECT coalesce(id, ?) / 2 FROM product ORDER BY id";
     try (Connection replica = connect(replicaUrl)) {
       Replicas.locally(replica, () -> answer(replica, Query.of(halves, 1), 0));
 
-      assertThatThrownBy(() -> answer(replica, Query.of(halves, new BigDecimal("1.5")), 0))
-          .hasFieldOrPropertyWithValue("SQLState", "42804");
+      Query decimal = Query.of(halves, new BigDecimal("1.5"));
+      assertThat(answer(replica, decimal, 0))
+          .isEqualTo(answer(node, decimal, 0))
+          .anyMatch(value -> String.valueOf(value).startsWith("0.5"));
     }
   }
 

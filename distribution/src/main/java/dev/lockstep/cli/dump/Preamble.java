@@ -2,7 +2,7 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpWriter;
-import dev.lockstep.importer.shared.GuardSettings;
+import dev.lockstep.importer.dumpformat.GuardSettings;
 import dev.lockstep.sql.catalog.CollationView;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.value.TypeDefinition;

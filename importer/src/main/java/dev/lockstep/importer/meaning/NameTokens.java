@@ -6,10 +6,12 @@ import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.ClientTokens;
+import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -24,9 +26,7 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
 
   private final Words words;
 
-  /**
-   * Where the functions, the types of literals and the built-in words begin, which are folded too.
-   */
+  /** Where the functions, types and built-in words begin, which are folded too. */
   private final Set<Integer> others = new HashSet<>();
 
   /** Where the references to columns end. */
@@ -76,29 +76,34 @@ public final class NameTokens extends TreeWalker<RuntimeException> {
   @Override
   public void expression(Expression node) {
     super.expression(node);
-    if (node.form() == Expression.Form.COLUMN) {
-      columns.add(node.span().end());
-    } else if (node.form() == Expression.Form.INTERVAL) {
-      // Its units follow the operand.
-      for (int i = node.operand(0).span().endToken(words.tokens());
-          i < node.span().endToken(words.tokens());
-          i++) {
+    Span span = node.span();
+    switch (node.form()) {
+      case COLUMN, STAR -> {
+        columns.add(span.end());
+        if (BUILT_IN.matcher(node.qualifier() == null ? node.name() : node.qualifier()).matches()) {
+          others.add(span.start());
+        }
+      }
+      case CALL -> skipFunction(span.firstToken(words.tokens()));
+      case SUBQUERY, EXISTS, WINDOW, NEXT_VALUE -> {}
+      default -> skipOwnWords(node);
+    }
+  }
+
+  /**
+   * Skips what stands around the operands, such as the type of a cast or the unit of an interval.
+   */
+  private void skipOwnWords(Expression node) {
+    Words.Range range = words.range(node.span());
+    List<Expression> operands = node.operands();
+    if (operands.isEmpty() || operands.getFirst().span().start() > node.span().start()) {
+      others.add(node.span().start());
+    }
+    if (node.query() == null) {
+      int first = operands.isEmpty() ? range.begin() : words.range(operands.getLast().span()).end();
+      for (int i = first; i < range.end(); i++) {
         others.add(words.tokens().get(i).start());
       }
-    }
-    int start = node.span().start();
-    boolean beginsWithName =
-        switch (node.form()) {
-          case COLUMN, STAR ->
-              !BUILT_IN
-                  .matcher(node.qualifier() == null ? node.name() : node.qualifier())
-                  .matches();
-          default -> !node.operands().isEmpty() && node.operand(0).span().start() == start;
-        };
-    if (node.form() == Expression.Form.CALL) {
-      skipFunction(node.span().firstToken(words.tokens()));
-    } else if (!beginsWithName) {
-      others.add(start);
     }
   }
 

@@ -5,7 +5,7 @@ import dev.lockstep.importer.api.ImportOptions;
 import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.core.Import;
 import dev.lockstep.importer.core.ImportReport;
-import dev.lockstep.importer.shared.GuardSettings;
+import dev.lockstep.importer.dumpformat.GuardSettings;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;

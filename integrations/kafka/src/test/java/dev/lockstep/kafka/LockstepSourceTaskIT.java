@@ -214,7 +214,7 @@ final class LockstepSourceTaskIT {
     createTable("id INT CONSTRAINT pk PRIMARY KEY");
     execute("INSERT INTO T VALUES (1)");
     startAndRead(null, 2);
-    execute("ALTER TABLE T RENAME TO U; ALTER TABLE U RENAME TO T");
+    execute("ALTER TABLE T RENAME TO U; ALTER TABLE U RENAME TO \"T\"");
 
     assertThat(summaries(read(3)))
         .containsExactly(truncation, "schema", "{id=1} " + copy + " null {id=1}");

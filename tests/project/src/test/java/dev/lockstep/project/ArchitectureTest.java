@@ -218,6 +218,7 @@ final class ArchitectureTest {
       ".api",
       ".shared",
       ".core",
+      ".meaning",
       ".dialect",
       ".dumpformat",
       ".csv",

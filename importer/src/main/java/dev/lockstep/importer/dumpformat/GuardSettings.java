@@ -1,4 +1,4 @@
-package dev.lockstep.importer.shared;
+package dev.lockstep.importer.dumpformat;
 
 import static dev.lockstep.sql.runtime.stored.DatabaseSettings.DEFAULT_ISOLATION;
 import static dev.lockstep.sql.runtime.stored.DatabaseSettings.SERIALIZABLE;
@@ -24,11 +24,7 @@ import java.util.Objects;
 public record GuardSettings(String isolation, String timestamps) {
   public static final GuardSettings UPGRADED = new GuardSettings(null, null);
 
-  private static final String TABLES =
-      "SELECT t.name FROM sqlite_schema AS t WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'";
-  private static final String TIMESTAMP_COLUMNS =
-      "SELECT c.type FROM sqlite_schema AS t, pragma_table_xinfo(t.name) AS c"
-          + " WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'";
+  private static final String OF_TABLES = " WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'";
 
   public GuardSettings {
     isolation = Objects.requireNonNullElse(isolation, SERIALIZABLE);
@@ -69,7 +65,8 @@ public record GuardSettings(String isolation, String timestamps) {
   }
 
   public static boolean isEmpty(Connection database) throws SQLException {
-    return FirstColumn.of(database, TABLES + " LIMIT 1").isEmpty();
+    return FirstColumn.of(database, "SELECT 1 FROM sqlite_schema AS t" + OF_TABLES + " LIMIT 1")
+        .isEmpty();
   }
 
   /**
@@ -87,7 +84,8 @@ public record GuardSettings(String isolation, String timestamps) {
   }
 
   private static boolean hasTimestampColumns(Connection database) throws SQLException {
-    return FirstColumn.of(database, TIMESTAMP_COLUMNS).stream()
+    String types = "SELECT c.type FROM sqlite_schema AS t, pragma_table_xinfo(t.name) AS c";
+    return FirstColumn.of(database, types + OF_TABLES).stream()
         .anyMatch(type -> type.matches("(?is).*(?:TIMESTAMP|DATETIME|TSRANGE|TSTZRANGE).*"));
   }
 
