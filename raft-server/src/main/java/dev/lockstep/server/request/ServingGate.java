@@ -41,11 +41,11 @@ public final class ServingGate {
     }
     // Only the leader asks the members for their formats.
     String holders = database.membership().formatWaitsFor();
-    return ("has the database in format %d, and serves from format %d on: upgrade or remove %s, or"
-            + " go back to the earlier version")
+    return ("has the database in format %d, and serves from format %d on: upgrade or remove the"
+            + " members that hold it back (%s), or go back to the earlier version")
         .formatted(
             database.replica().format(),
             FORMAT_MIN,
-            holders.isEmpty() ? "the members that 'lockstep status' names" : holders);
+            holders.isEmpty() ? "'lockstep status' names them" : holders);
   }
 }

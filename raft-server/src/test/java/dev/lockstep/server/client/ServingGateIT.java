@@ -117,7 +117,8 @@ final class ServingGateIT {
               other.ask(new ChangeMember("", Change.LEAD, members.get(0), false));
               assertAtGate(
                   greetAsDriver(upgraded),
-                  "in format 5, and serves from format 6 on: upgrade or remove n2");
+                  "in format 5, and serves from format 6 on: upgrade or remove the members that"
+                      + " hold it back (n2 ");
             });
         for (ClientMessage request :
             List.of(

@@ -2,9 +2,6 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.apply.TestReplica;
-import dev.lockstep.server.command.Command;
-import dev.lockstep.server.command.RaiseFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +14,6 @@ final class CollatedRangesTest extends TransactionFixture {
 
   @BeforeEach
   void createGuests() {
-    cluster.apply(new RaiseFormat(TestReplica.DATABASE, Command.FORMAT_VERSION));
     given(
         "CREATE TABLE guest(id INTEGER PRIMARY KEY, name TEXT UNIQUE, town TEXT)",
         "CREATE INDEX by_town ON guest(town, lockstep_collation_key(name, 'de'))",

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
-import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,7 +43,6 @@ final class LongWorkTest extends TransactionFixture {
 
   @BeforeEach
   void createTable() {
-    cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2, RandomKey.draw()));
     given("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", "INSERT INTO t VALUES (1, 10)");
   }
 

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
-import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.file.TableStatistics;
-import dev.lockstep.sql.runtime.function.RandomKey;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,11 +22,6 @@ final class NewStatisticsTest extends TransactionFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void commitThatNewStatisticsHaveMadeSlowStaysOutOfTheLog(boolean hasLaterStep) throws Exception {
-    cluster.apply(
-        new RaiseFormat(
-            TestReplica.DATABASE,
-            Command.FORMAT_VERSION,
-            new RandomKey(new byte[RandomKey.BYTES])));
     given(
         "CREATE TABLE item (id INTEGER PRIMARY KEY)",
         "CREATE TABLE small (id INTEGER PRIMARY KEY, n)",

@@ -7,11 +7,13 @@ import dev.lockstep.server.apply.CountedRoom;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
@@ -65,7 +67,11 @@ final class NoTraceOfAStepTest {
 
   @Test
   void numberTakenOutsideTheScriptIsNotCommittedInPlace() throws Exception {
-    cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2));
+    cluster.apply(
+        new RaiseFormat(
+            TestReplica.DATABASE,
+            Command.FORMAT_VERSION,
+            new RandomKey(new byte[RandomKey.BYTES])));
     cluster.execute(alice, cluster.analyze("CREATE SEQUENCE s").sql());
     cluster.execute(alice, "INSERT INTO s SELECT 1, 1 WHERE NOT EXISTS (SELECT 1 FROM s)");
     TestTransaction transaction = cluster.begin(alice);

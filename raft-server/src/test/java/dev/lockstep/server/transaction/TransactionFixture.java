@@ -9,11 +9,14 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.keys.KeyedStep;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -41,6 +44,11 @@ abstract class TransactionFixture {
 
   final void open(Path place, TransactionOptions options) {
     cluster = new LeaderAndFollower(place, options);
+    cluster.apply(
+        new RaiseFormat(
+            TestReplica.DATABASE,
+            Command.FORMAT_VERSION,
+            new RandomKey(new byte[RandomKey.BYTES])));
     sessions.clear();
     for (int i = 1; i <= 6; i++) {
       sessions.add(cluster.openSession(i));

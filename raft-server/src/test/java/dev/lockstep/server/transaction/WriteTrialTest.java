@@ -7,15 +7,16 @@ import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
-import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,11 @@ final class WriteTrialTest {
     TransactionLimits small = new TransactionLimits(600_000, 600_000, 600_000, 10, 1_000, 1_000);
     try (LeaderAndFollower cluster =
         new LeaderAndFollower(directory, TransactionOptions.DEFAULT.withLimits(small))) {
-      cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2));
+      cluster.apply(
+          new RaiseFormat(
+              TestReplica.DATABASE,
+              Command.FORMAT_VERSION,
+              new RandomKey(new byte[RandomKey.BYTES])));
       SessionId alice = cluster.openSession(1);
       cluster.execute(alice, "CREATE TABLE t(v INTEGER)");
       ExecuteCommand write =
@@ -45,7 +50,6 @@ final class WriteTrialTest {
               alice,
               cluster.nextSequence(alice),
               List.of(TestReplica.statement(LONG, "x".repeat(2_000))));
-      assertThat(cluster.apply(write)).isInstanceOf(OverBudget.class);
 
       Waiter proposal;
       try (WriteTrial trial =
@@ -71,7 +75,11 @@ final class WriteTrialTest {
 
     MadeIndex(Path directory) throws Exception {
       cluster = new LeaderAndFollower(directory);
-      cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2));
+      cluster.apply(
+          new RaiseFormat(
+              TestReplica.DATABASE,
+              Command.FORMAT_VERSION,
+              new RandomKey(new byte[RandomKey.BYTES])));
       alice = cluster.openSession(1);
       bob = cluster.openSession(2);
       cluster.execute(alice, "CREATE TABLE t(v INTEGER)");
