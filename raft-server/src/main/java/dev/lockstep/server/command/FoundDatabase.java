@@ -1,11 +1,9 @@
 package dev.lockstep.server.command;
 
-import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.function.RandomKey;
-import dev.lockstep.sql.runtime.value.Collation;
+import dev.lockstep.sql.runtime.stored.InitialContent;
 
 /**
  * Gives a new database its format, its kind and its settings at once. It takes effect only as the
@@ -16,8 +14,10 @@ import dev.lockstep.sql.runtime.value.Collation;
  * @param randomKey the key for generating random numbers
  */
 public record FoundDatabase(
-    String database, int entryFormat, RandomKey randomKey, EmptyDatabase content)
+    String database, int entryFormat, RandomKey randomKey, InitialContent content)
     implements Command {
+  private static final int VIEW_BYTES_MAX = 4_096;
+
   @Override
   public CommandType type() {
     return CommandType.FOUND_DATABASE;
@@ -32,13 +32,14 @@ public record FoundDatabase(
   public void encodeBody(WireWriter out) {
     out.writeBytes(randomKey.bytes());
     out.writeBoolean(content.standardMode());
-    out.writeString(content.collation().locale());
+    out.writeString(content.collationView());
   }
 
   static FoundDatabase decode(String database, int format, WireReader in) {
     RandomKey key = RaiseFormat.readKey(in);
     boolean standardMode = in.readBoolean();
-    Collation collation = new Collation(in.readString(Limits.NAME_BYTES_MAX, "bytes of a locale"));
-    return new FoundDatabase(database, format, key, new EmptyDatabase(standardMode, collation));
+    String collationView = in.readString(VIEW_BYTES_MAX, "bytes of a collation's view");
+    return new FoundDatabase(
+        database, format, key, new InitialContent(standardMode, collationView));
   }
 }

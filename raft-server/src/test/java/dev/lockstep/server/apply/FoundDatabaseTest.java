@@ -29,7 +29,7 @@ final class FoundDatabaseTest {
         DATABASE,
         Command.FORMAT_VERSION,
         new RandomKey(new byte[RandomKey.BYTES]),
-        new EmptyDatabase(standardMode, collation));
+        new EmptyDatabase(standardMode, collation).content());
   }
 
   @Test

@@ -23,9 +23,8 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.function.RandomKey;
-import dev.lockstep.sql.runtime.value.Collation;
+import dev.lockstep.sql.runtime.stored.InitialContent;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -62,10 +61,7 @@ final class CommandTest {
   static final FixContent FIX_CONTENT = new FixContent("shop");
   static final FoundDatabase FOUND =
       new FoundDatabase(
-          "shop",
-          7,
-          new RandomKey(new byte[RandomKey.BYTES]),
-          new EmptyDatabase(true, new Collation("de")));
+          "shop", 7, new RandomKey(new byte[RandomKey.BYTES]), new InitialContent(true, "de"));
   static final ExecuteCommand EXECUTE =
       new ExecuteCommand("shop", SESSION, 5, 1_000, -2, true, List.of(INSERT));
   static final TransactionCommand TRANSACTION =

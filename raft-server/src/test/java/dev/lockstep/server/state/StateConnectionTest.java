@@ -129,12 +129,12 @@ final class StateConnectionTest {
 
   @Test
   void newerFormatIsRefused() throws SQLException {
-    change("UPDATE sqlite_lockstep_state SET format = 7");
+    change("UPDATE sqlite_lockstep_state SET format = 8");
     assertThatThrownBy(() -> StateConnection.open(file, options("c1", "shop")))
         .isInstanceOf(NewerFormatException.class)
         .hasMessage(
             file
-                + " is of format 7, and this Lockstep reads up to format 6: it needs a newer"
+                + " is of format 8, and this Lockstep reads up to format 7: it needs a newer"
                 + " version, such as the one that made it");
   }
 

@@ -17,8 +17,8 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.function.RandomKey;
+import dev.lockstep.sql.runtime.stored.InitialContent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -93,7 +93,7 @@ public final class MembershipProposer {
    *
    * @throws MemberChangeException if this node is not the leader, or the change fails
    */
-  synchronized void found(int format, EmptyDatabase content) throws MemberChangeException {
+  synchronized void found(int format, InitialContent content) throws MemberChangeException {
     write(termToWrite(), new FoundDatabase(database, format, RandomKey.draw(), content));
   }
 

@@ -252,7 +252,7 @@ public final class MembershipReconciler implements AutoCloseable {
 
   private void lead() throws IOException, MemberChangeException {
     if (!replica.isFounded()) {
-      ledger.found(config.formatMax(), config.emptyDatabase());
+      ledger.found(config.formatMax(), config.emptyDatabase().content());
     }
     if (corrected(replica.members()) != null) {
       ledger.write(members.identity().clusterId(), this::corrected);
