@@ -88,10 +88,6 @@ final class Nodes {
     return SqlStdOperatorTable.PLUS.createCall(POS, left, right);
   }
 
-  static SqlNode minus(SqlNode left, SqlNode right) {
-    return SqlStdOperatorTable.MINUS.createCall(POS, left, right);
-  }
-
   static SqlNode concat(SqlNode left, SqlNode right) {
     return SqlStdOperatorTable.CONCAT.createCall(POS, left, right);
   }

@@ -3,6 +3,7 @@ package dev.lockstep.server.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.DoublePrecision;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -36,13 +37,14 @@ final class UntypedValuesIT {
             .isInstanceOf(Executed.class);
 
         assertRefused("UPDATE item SET s = CASE WHEN f THEN ? END", new BigDecimal("1.50"));
-        assertRefused("UPDATE item SET i = i * ?", 0.5);
-        assertRefused("UPDATE item SET a = a - ?", 0.285);
+        assertRefused("UPDATE item SET i = i * ?", new DoublePrecision(0.5));
+        assertRefused("UPDATE item SET a = a - ?", new DoublePrecision(0.285));
         assertRefused("SELECT x || '' FROM (SELECT ? AS x) AS v", true);
-        assertRefused("SELECT floor(x * 100) FROM (SELECT ? AS x) AS v", 1.15);
-        assertRefused("SELECT floor(coalesce(n, ?) * 100) FROM item", 1.15);
-        assertRefused("SELECT floor(coalesce(n / 2, ?) * 100) FROM item", 1.15);
-        assertRefused("SELECT round(?)", 2.5);
+        assertRefused("SELECT floor(x * 100) FROM (SELECT ? AS x) AS v", new DoublePrecision(1.15));
+        assertRefused("SELECT floor(coalesce(n, ?) * 100) FROM item", new DoublePrecision(1.15));
+        assertRefused(
+            "SELECT floor(coalesce(n / 2, ?) * 100) FROM item", new DoublePrecision(1.15));
+        assertRefused("SELECT round(?)", new DoublePrecision(2.5));
         assertRefused("SELECT count(*) WHERE ? = '1.5'", new BigDecimal("1.50"));
         assertRefused(
             "SELECT count(*) WHERE (SELECT ?) < 1", new BigDecimal("0.12499999999999999999"));

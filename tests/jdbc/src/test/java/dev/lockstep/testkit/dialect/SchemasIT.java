@@ -181,7 +181,8 @@ final class SchemasIT {
   @Test
   void secondNameStaysBesideRealSchemas() throws SQLException {
     String url = node.createDatabase("named");
-    try (Connection real = DriverManager.getConnection(url + PATIENCE + "&currentSchema=app")) {
+    try (Connection real =
+        DriverManager.getConnection(url + PATIENCE + "&currentSchema=app,public")) {
       run(real, SchemaNameView.sql("app"));
       run(real, "CREATE TABLE app.item (id int, name text)");
       run(real, "CREATE SCHEMA audit; CREATE TABLE audit.item AS SELECT 1 AS id, 'audit' AS name");

@@ -106,7 +106,7 @@ final class StandardSqlIT {
       }
       try (PreparedStatement update =
           connection.prepareStatement(
-              "UPDATE item SET made = made + ? * INTERVAL '1' DAY WHERE id = ?")) {
+              "UPDATE item SET made = TIMESTAMPADD(DAY, ?, made) WHERE id = ?")) {
         for (int i = 1; i <= 2; i++) {
           update.setInt(1, 10 * i);
           update.setInt(2, i);

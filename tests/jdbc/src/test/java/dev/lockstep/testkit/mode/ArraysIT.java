@@ -140,18 +140,17 @@ final class ArraysIT {
   }
 
   @Test
-  void uncheckedColumnIsAnArrayOnlyOnRequest() throws SQLException {
+  void uncheckedColumnKeepsItsTextAndIsReadAsAnArray() throws SQLException {
     try (Statement statement = sql.connection().createStatement();
         ResultSet row = statement.executeQuery("SELECT tags FROM old WHERE id = 1")) {
       row.next();
-      assertThat(row.getObject(1)).isEqualTo("{a, b}");
-      assertThat(row.getMetaData().getColumnClassName(1)).isEqualTo("java.lang.String");
+      assertThat(row.getString(1)).isEqualTo("{a, b}");
       assertThat(row.getArray(1).getArray()).isEqualTo(new String[] {"a", "b"});
     }
   }
 
   @Test
-  void metadataHasTheWrittenNames() throws SQLException {
+  void metadataHasTheNamesOfPostgres() throws SQLException {
     sql.run("CREATE TYPE decision AS ENUM ('yes')");
     sql.run(
         "CREATE TABLE typed (a INT[], b VARCHAR(3)[], c JSONB, d BYTEA, e CITEXT, f decision, g"
@@ -171,13 +170,13 @@ final class ArraysIT {
     assertThat(ofTable)
         .isEqualTo(ofResult)
         .containsExactly(
-            "INTEGER[] ARRAY",
-            "VARCHAR[] ARRAY",
-            "JSONB VARCHAR",
-            "BYTEA VARBINARY",
-            "CITEXT VARCHAR",
+            "_int4 ARRAY",
+            "_varchar ARRAY",
+            "jsonb OTHER",
+            "bytea BINARY",
+            "citext OTHER",
             "decision VARCHAR",
-            "DECFLOAT DOUBLE");
+            "float8 DOUBLE");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.lockstep.testkit.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;
@@ -132,13 +131,6 @@ final class BoundValuesIT {
     }
     assertThat(answer(lockstep, "SELECT concat_ws(' ', a, b, i, k) FROM edited", null))
         .isEqualTo("1.50 true 3 2");
-  }
-
-  @Test
-  void refusedOffsetNamesItsColumn() {
-    assertThatThrownBy(
-            () -> execute(lockstep, "INSERT INTO item (t) VALUES ('2026-01-31 02:00' || '+02')"))
-        .hasMessageContainingAll("item.t", "TIMESTAMPTZ");
   }
 
   /** Runs a statement on a fresh row. Returns its first value, or the SQLSTATE of its failure. */

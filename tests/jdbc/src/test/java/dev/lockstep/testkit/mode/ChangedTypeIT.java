@@ -40,7 +40,7 @@ final class ChangedTypeIT {
     other = TypedSession.open(cluster.jdbcUrl());
     other.run("CREATE TABLE t (id INT PRIMARY KEY, v DECIMAL(10,2)); CREATE TABLE log (v REAL)");
     other.run("INSERT INTO t VALUES (1, 1.23)");
-    transaction = TypedSession.open(cluster.jdbcUrl());
+    transaction = TypedSession.open(cluster.jdbcUrl() + "?isolation=serializable&autosave=always");
     transaction.connection().setAutoCommit(false);
   }
 

@@ -84,7 +84,7 @@ final class ConstraintNamesIT {
 
   @BeforeAll
   static void createTables() throws SQLException {
-    session = TypedSession.open(NODE.jdbcUrl());
+    session = TypedSession.open(NODE.jdbcUrl() + "?autosave=always");
     session.run(SCHEMA);
   }
 

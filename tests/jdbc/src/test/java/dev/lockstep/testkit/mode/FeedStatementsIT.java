@@ -248,7 +248,8 @@ final class FeedStatementsIT {
     try (TypedSession state = TypedSession.open("jdbc:sqlite:" + StateCopy.fileIn(again))) {
       assertThat(state.run("SELECT op || (position > " + seen + ") FROM r_ops"))
           .containsExactly("start1");
-      assertThat(state.run("SELECT format FROM sqlite_lockstep_state")).containsExactly("4");
+      assertThat(state.run("SELECT format FROM sqlite_lockstep_state"))
+          .containsExactly(String.valueOf(Command.FORMAT_VERSION));
     }
     sql.run("DROP VIEW r_ops");
   }

@@ -49,14 +49,16 @@ final class IntervalsIT {
   void olderColumnKeepsItsMeaningUntilItIsConverted() throws SQLException {
     sql.run("INSERT INTO old VALUES (3, 'soon')");
     sql.run("ALTER TABLE old ALTER id TYPE BIGINT");
-    assertThat(sql.run("SELECT d FROM old ORDER BY d")).containsExactly("10 min", "9 min", "soon");
+    assertThat(sql.run("SELECT d::text AS written FROM old ORDER BY d"))
+        .containsExactly("10 min", "9 min", "soon");
     sql.assertRefused("22007", "ALTER TABLE old ALTER d TYPE INTERVAL")
         .hasMessageContaining("soon");
 
     sql.run("DELETE FROM old WHERE id = 3");
     sql.run("ALTER TABLE old ALTER d TYPE INTERVAL");
 
-    assertThat(sql.run("SELECT d FROM old ORDER BY d")).containsExactly("00:09:00", "00:10:00");
+    assertThat(sql.run("SELECT d::text AS written FROM old ORDER BY d"))
+        .containsExactly("00:09:00", "00:10:00");
   }
 
   @Test
@@ -86,7 +88,7 @@ final class IntervalsIT {
       ResultSet row = query.executeQuery();
       row.next();
 
-      assertThat(row.getObject(1)).isEqualTo("-48:59:59.999999");
+      assertThat(row.getString(1)).isEqualTo("-48:59:59.999999");
       assertThat(row.getObject(1, Duration.class)).isEqualTo(duration);
       assertThat(row.getObject(2, Period.class)).isEqualTo(period);
       assertThatThrownBy(() -> row.getObject(2, Duration.class)).isInstanceOf(SQLException.class);
@@ -101,10 +103,10 @@ final class IntervalsIT {
         ResultSet column = sql.connection().getMetaData().getColumns(null, null, "job", "d")) {
       column.next();
 
-      assertThat(column.getString("TYPE_NAME")).isEqualTo("INTERVAL");
-      assertThat(column.getInt("DATA_TYPE")).isEqualTo(Types.VARCHAR);
-      assertThat(query.getMetaData().getColumnTypeName(1)).isEqualTo("INTERVAL");
-      assertThat(query.getParameterMetaData().getParameterTypeName(1)).isEqualTo("INTERVAL");
+      assertThat(column.getString("TYPE_NAME")).isEqualTo("interval");
+      assertThat(column.getInt("DATA_TYPE")).isEqualTo(Types.OTHER);
+      assertThat(query.getMetaData().getColumnTypeName(1)).isEqualTo("interval");
+      assertThat(query.getParameterMetaData().getParameterTypeName(1)).isEqualTo("interval");
     }
   }
 

@@ -73,8 +73,8 @@ final class PostgresIdiomsIT {
             sql.run(
                 """
                 INSERT INTO event DEFAULT VALUES RETURNING
-                  a = datetime('now', 'subsec')::timestamp, b = a, c = a, d = a, e = a, f = a,
-                  rounded = a::timestamp(0), whole = rounded, length(written) = 19, day = a::date
+                  a = now(), b = a, abs(extract(epoch FROM c - a)) < 0.001, d = a, e = a, f = a,
+                  rounded = a::timestamp(0), whole = rounded, written::timestamptz = a, day = a::date
                 """))
         .containsExactly("true ".repeat(10).strip());
     try (ResultSet column = sql.connection().getMetaData().getColumns(null, null, "event", "a")) {

@@ -196,8 +196,8 @@ final class StandardModeIT {
         UPDATE account SET seen = '2026-01-01 12:00:00.6+02'
         """);
 
-    assertThat(sql.run("SELECT DISTINCT cost, net, seen FROM account"))
-        .containsExactly("-0.1 0.20 2026-01-01T10:00:01Z");
+    assertThat(sql.run("SELECT DISTINCT cost, net, seen AT TIME ZONE 'UTC' FROM account"))
+        .containsExactly("-0.1 0.20 2026-01-01 10:00:01.0");
     sql.assertRefused("23514", "UPDATE account SET cost = -0.2").hasMessageContaining("covered");
   }
 

@@ -72,11 +72,13 @@ final class StatementFormsIT {
   }
 
   @Test
-  void boundStepIsNotRoundedToAnInteger() {
-    for (Object step : new Object[] {new BigDecimal("1.5"), 1.5}) {
-      assertThatThrownBy(() -> sql.run("SELECT generate_series(1, 4, ?)", step))
-          .isInstanceOf(SQLException.class);
-    }
+  void boundStepIsNotRoundedToAnInteger() throws SQLException {
+    assertThat(
+            sql.run("SELECT generate_series(1, 4, ?)", new BigDecimal("1.5")).stream()
+                .map(Double::valueOf))
+        .containsExactly(1.0, 2.5, 4.0);
+    assertThatThrownBy(() -> sql.run("SELECT generate_series(1, 4, ?)", 1.5))
+        .isInstanceOf(SQLException.class);
   }
 
   @Test
