@@ -73,7 +73,10 @@ test("a link fills the editor, and does not run", async () => {
 });
 
 test("values are shown and exported exactly", async () => {
-  await runSql(page, `SELECT 9223372036854775807 a, NULL b, '\\x00ff'::bytea c, '=1' d, '${MARKUP}' e`);
+  await runSql(
+    page,
+    `SELECT 9223372036854775807 a, NULL b, '\\x00ff'::bytea c, '=1' d, '${MARKUP}' e`,
+  );
   await see(card(page, "1 row"), MARKUP);
   assert.deepEqual(await page.getByRole("cell").allTextContents(), [
     "9223372036854775807",

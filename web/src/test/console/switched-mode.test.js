@@ -1,19 +1,28 @@
 /** @file A browser outside UTC, and a database that leaves SQLite's mode with timestamps in UTC. */
 import assert from "node:assert/strict";
 import { after, afterEach, test } from "node:test";
-import { card, click, connect, launchBrowser, logIn, openConsole, runSql, see, visit } from "./browser.js";
+import {
+  card,
+  click,
+  connect,
+  launchBrowser,
+  logIn,
+  openConsole,
+  runSql,
+  see,
+  visit,
+} from "./browser.js";
 
 const { CONSOLE_URL } = process.env;
 const NOTICE = "Times are in UTC here, not in Asia/Tokyo";
 
-await connect(CONSOLE_URL)(
+const run = connect(CONSOLE_URL, "admin:a");
+await run(
   "CREATE TABLE sale (id INTEGER PRIMARY KEY, sold TIMESTAMPTZ)",
   "CREATE TABLE voucher (sale INTEGER REFERENCES sale (id))",
   "INSERT INTO sale VALUES (1, '2026-01-31 23:30:00')",
-  "CREATE USER admin SUPERUSER PASSWORD 'a'",
+  "CREATE USER guest PASSWORD 'g'",
 );
-const run = connect(CONSOLE_URL, "admin:a");
-await run("CREATE USER guest PASSWORD 'g'");
 
 const browser = await launchBrowser();
 const { page, faults } = await openConsole(browser, CONSOLE_URL, { timezoneId: "Asia/Tokyo" });
@@ -27,7 +36,9 @@ test("SQL, Diagram and Users work in SQLite's mode", async () => {
   await runSql(page, "SELECT unhex('00ff')");
   await see(card(page, "1 row"), "x'00ff'");
   await visit(page, "Diagram");
-  await page.getByRole("img", { name: "voucher (sale) → sale (id)" }).waitFor({ state: "attached" });
+  await page
+    .getByRole("img", { name: "voucher (sale) → sale (id)" })
+    .waitFor({ state: "attached" });
   await visit(page, "Users");
   await page.getByRole("link", { name: "guest" }).click();
   await card(page, "guest").waitFor();

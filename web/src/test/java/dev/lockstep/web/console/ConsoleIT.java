@@ -153,6 +153,9 @@ final class ConsoleIT {
     String chromium = findBrowser();
     try (LocalCluster node = LocalCluster.startInSqliteMode(directory.resolve("older"), 1)) {
       node.awaitLeader(PATIENCE);
+      try (Connection connection = DriverManager.getConnection(node.jdbcUrl())) {
+        execute(connection, "CREATE USER admin SUPERUSER PASSWORD 'a'");
+      }
       try (WebPort port = TestPorts.open(node)) {
         runScript("switched-mode.test.js", chromium, port);
       }
