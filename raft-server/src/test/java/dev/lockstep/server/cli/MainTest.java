@@ -128,7 +128,7 @@ final class MainTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).startsWith("lockstep ");
     assertThat(run.out().lines())
-        .contains("data format 6", "SQLite " + SqliteVersion.requireSafe());
+        .contains("data format 7", "SQLite " + SqliteVersion.requireSafe());
   }
 
   private static Arguments wrong(String named, String... args) {

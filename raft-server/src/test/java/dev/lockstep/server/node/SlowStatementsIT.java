@@ -59,7 +59,11 @@ final class SlowStatementsIT {
   private String logged(boolean parameters) throws Exception {
     try (LockstepNode node = LockstepNode.start(config(parameters));
         ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
+      // The plan of a text is forgotten when the history or new statistics change the schema.
+      Replica replica = node.databases().first().latest().replica();
+      await().atMost(PATIENCE).until(() -> replica.members().history().isPresent());
       client.openSession();
+      client.execute("ALTER DATABASE SET auto_analyze = off");
       client.execute(
           "CREATE TABLE t AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"
               + " 1500) SELECT CAST(i AS TEXT) AS x FROM n");

@@ -101,7 +101,7 @@ final class BackupCommandIT {
             statement.executeQuery(
                 "SELECT count(*), (SELECT group_concat(name) FROM sqlite_schema) FROM t")) {
       assertThat(rows.getInt(1)).isEqualTo(ROWS);
-      assertThat(rows.getString(2)).isEqualTo("t");
+      assertThat(rows.getString(2)).isEqualTo("t,lockstep_standard_mode");
     }
   }
 
