@@ -452,7 +452,9 @@ final class SecurityIT {
       statement.execute("DROP USER passing");
       statement.execute("CREATE USER passing");
       statement.execute("DROP USER passing");
+      statement.execute("SAVEPOINT gone");
       assertRefused("42704", () -> statement.execute("DROP USER passing"));
+      statement.execute("ROLLBACK TO SAVEPOINT gone");
       statement.execute("DROP USER IF EXISTS passing");
       admin.commit();
       admin.setAutoCommit(true);

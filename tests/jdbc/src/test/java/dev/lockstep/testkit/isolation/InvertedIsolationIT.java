@@ -114,7 +114,7 @@ final class InvertedIsolationIT {
       })
   void serializableSearchConflictsWithTheWriterOfAMatchingRow(String write) throws Exception {
     assertThat(run(auto, "EXPLAIN " + SEARCH)).contains("Bitmap Index Scan on by_tags");
-    try (Connection reader = transaction("")) {
+    try (Connection reader = transaction(SERIALIZABLE)) {
       assertThat(run(reader, SEARCH)).isEmpty();
       run(auto, write);
 

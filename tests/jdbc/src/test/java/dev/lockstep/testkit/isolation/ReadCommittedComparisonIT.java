@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 final class ReadCommittedComparisonIT {
+  private static final String WAITERS = "lockstep.transactions WHERE waits_for IS NOT NULL";
+
   @TempDir static Path nodeData;
   private static LocalCluster cluster;
   private static String url;
@@ -84,7 +86,7 @@ final class ReadCommittedComparisonIT {
             A SELECT v FROM t WHERE id = 2 -> 20
             B SELECT v FROM t WHERE id = 1 -> 10
             A commit -> ok
-            B commit -> ok | 40001
+            B commit -> ok
             """),
         named(
             "OTV: an observed transaction does not vanish",
@@ -221,7 +223,22 @@ final class ReadCommittedComparisonIT {
   @ParameterizedTest
   @MethodSource("schedules")
   void scheduleHasItsOutcome(String script) throws Exception {
-    play(url, "lockstep.transactions WHERE waits_for IS NOT NULL", script);
+    play(url, WAITERS, script);
+  }
+
+  @Test
+  void certifiedQueriesRefuseTheCircleOfG1c() throws Exception {
+    play(
+        url + Sql.CERTIFIED,
+        WAITERS,
+        """
+        A UPDATE t SET v = 11 WHERE id = 1 -> 1
+        B UPDATE t SET v = 22 WHERE id = 2 -> 1
+        A SELECT v FROM t WHERE id = 2 -> 20
+        B SELECT v FROM t WHERE id = 1 -> 10
+        A commit -> ok
+        B commit -> 40001
+        """);
   }
 
   @Test

@@ -155,7 +155,6 @@ final class ReadCommittedIT {
       connection.setAutoCommit(false);
       asking.setAutoCommit(false);
       connection.setTransactionIsolation(TRANSACTION_READ_COMMITTED);
-      run(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
 
       assertThat(connection.getTransactionIsolation()).isEqualTo(TRANSACTION_SERIALIZABLE);
       assertThat(outlivesAChange(connection, writer)).isFalse();

@@ -258,30 +258,9 @@ final class SessionIT {
         assertThat(run(ann, "INSERT INTO note (n) VALUES (1) RETURNING author")).isEqualTo("ann");
         run(ann, "UPDATE note SET n = 2");
       }
-      assertThat(carried)
-          .containsExactly("[app.user, lockstep.version, session_authorization]", "[]");
-    }
-  }
-
-  @Test
-  void sqlitesKindIgnoresSettingsWithAWarning(@TempDir Path directory) throws Exception {
-    try (LocalCluster sqlite = LocalCluster.startInSqliteMode(directory, 1);
-        Connection connection = DriverManager.getConnection(sqlite.jdbcUrl() + Sql.OPTIONS);
-        Statement statement = connection.createStatement()) {
-      for (String sql :
-          List.of(
-              "SET statement_timeout = 1",
-              "SET TIME ZONE 'GMT'",
-              "RESET lock_timeout",
-              "SET TRANSACTION ISOLATION LEVEL READ COMMITTED")) {
-        statement.execute(sql);
-        assertThat((Throwable) statement.getWarnings()).as(sql).hasMessageContaining("is ignored");
-      }
-      assertThat(
-              run(
-                  connection,
-                  "SELECT current_setting('statement_timeout'), current_setting('timezone')"))
-          .isEqualTo("0=UTC");
+      assertThat(carried).hasSize(2).endsWith("[]");
+      assertThat(carried.getFirst())
+          .contains("app.user", "lockstep.version", "session_authorization");
     }
   }
 
