@@ -541,7 +541,7 @@ final class SequencesIT {
       statement.execute("INSERT INTO item (name) VALUES ('a')", Statement.RETURN_GENERATED_KEYS);
       try (ResultSet keys = statement.getGeneratedKeys()) {
         keys.next();
-        return keys.getLong(1);
+        return keys.getLong("id");
       }
     }
   }
