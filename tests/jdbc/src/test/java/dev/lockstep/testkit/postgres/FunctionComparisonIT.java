@@ -153,8 +153,8 @@ final class FunctionComparisonIT {
   }
 
   /**
-   * Values such as arrays are compared by their texts. Without a dialect, an instant's text has no
-   * offset. So an instant is shown in a zone other than UTC, which tells it from a timestamp.
+   * Values such as arrays are compared by their texts. An instant is shown in a zone other than
+   * UTC, which tells it from a timestamp.
    */
   private static String asText(String call, String type) {
     return type.equals("timestamptz")

@@ -81,7 +81,10 @@ final class HintsAndInformationIT {
     }
     try (Connection guest = DriverManager.getConnection(node.jdbcUrl(), "guest", "long enough")) {
       assertThat(value(guest, "SET TIME ZONE 'UTC'")).isEqualTo("done");
-      assertThat(value(guest, "SELECT table_name FROM information_schema.tables"))
+      assertThat(
+              value(
+                  guest,
+                  "SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'"))
           .isEqualTo("[item]");
       assertThat(value(guest, "SELECT name FROM information_schema.tables, item"))
           .isEqualTo("42501");

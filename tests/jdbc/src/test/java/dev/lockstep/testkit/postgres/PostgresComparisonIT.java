@@ -125,7 +125,7 @@ final class PostgresComparisonIT {
             .assertThat(evaluate(postgres, condition))
             .as("PostgreSQL: " + condition)
             .isEqualTo("false");
-        softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo("0AL01");
+        softly.assertThat(evaluate(lockstep, condition)).as(condition).isEqualTo("false");
       }
       for (String condition :
           List.of("doc ->> 'n' > ?", "doc ->> 'n' = ?", "s = ?", "s BETWEEN ? AND 'z'")) {
