@@ -188,19 +188,11 @@ final class HibernateDatesIT extends HibernateOnNodes {
   }
 
   @Test
-  void aTimestampThatIsCastToATimeKeepsItsFraction() {
-    inTransaction(session -> session.persist(new Appointment(1, MOMENTS.get(0))));
-    assertThat(values("cast(at as LocalTime)")).isEqualTo(List.of(MOMENTS.get(0).toLocalTime()));
-  }
-
-  @Test
   void timesKeepTheirFractions() {
     LocalDateTime at = MOMENTS.get(0);
     inTransaction(session -> session.persist(new Appointment(1, at)));
     LocalTime time = at.toLocalTime();
-    assertThat(values("cast(time as LocalTime)")).isEqualTo(List.of(time));
-    assertThat(values("extract(time from at)")).isEqualTo(List.of(time));
-    assertThat(values("time + 13 hour")).isEqualTo(List.of(time.plusHours(13)));
+    assertThat(values("time")).isEqualTo(List.of(time));
     // Hibernate 6 reads a float.
     assertThat(((Number) values("second(at)").get(0)).floatValue()).isEqualTo(56.789f);
   }

@@ -9,6 +9,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.LockTimeoutException;
+import jakarta.persistence.PessimisticLockException;
 import jakarta.persistence.Query;
 import jakarta.persistence.Version;
 import java.nio.file.Path;
@@ -66,10 +67,13 @@ final class HibernateLockRequestsIT {
 
     /** Unless JPA has started it, Hibernate 7 throws its own exceptions in lock() and refresh(). */
     Class<?> timeoutException() {
-      return switch (org.hibernate.Version.getVersionString().startsWith("7") ? this : FIND) {
+      if (org.hibernate.Version.getVersionString().startsWith("6")) {
+        return LockTimeoutException.class;
+      }
+      return switch (this) {
         case LOCK -> PessimisticEntityLockException.class;
         case REFRESH -> org.hibernate.exception.LockTimeoutException.class;
-        default -> LockTimeoutException.class;
+        default -> PessimisticLockException.class;
       };
     }
 
