@@ -61,12 +61,12 @@ final class NewOrderIT {
         Statement statement = connection.createStatement()) {
       statement.execute(
           """
-          CREATE TABLE warehouse (w_id INTEGER PRIMARY KEY, w_tax REAL NOT NULL);
-          CREATE TABLE district (d_id INTEGER PRIMARY KEY, d_tax REAL NOT NULL,
+          CREATE TABLE warehouse (w_id INTEGER PRIMARY KEY, w_tax FLOAT8 NOT NULL);
+          CREATE TABLE district (d_id INTEGER PRIMARY KEY, d_tax FLOAT8 NOT NULL,
             d_next_o_id INTEGER NOT NULL);
-          CREATE TABLE customer (c_d_id INTEGER, c_id INTEGER, c_discount REAL NOT NULL,
+          CREATE TABLE customer (c_d_id INTEGER, c_id INTEGER, c_discount FLOAT8 NOT NULL,
             PRIMARY KEY (c_d_id, c_id)) WITHOUT ROWID;
-          CREATE TABLE item (i_id INTEGER PRIMARY KEY, i_price REAL NOT NULL);
+          CREATE TABLE item (i_id INTEGER PRIMARY KEY, i_price FLOAT8 NOT NULL);
           CREATE TABLE stock (s_i_id INTEGER PRIMARY KEY REFERENCES item,
             s_quantity INTEGER NOT NULL, s_ytd INTEGER NOT NULL, s_order_cnt INTEGER NOT NULL);
           CREATE TABLE orders (o_d_id INTEGER REFERENCES district, o_id INTEGER,
@@ -77,7 +77,7 @@ final class NewOrderIT {
             FOREIGN KEY (no_d_id, no_o_id) REFERENCES orders) WITHOUT ROWID;
           CREATE TABLE order_line (ol_d_id INTEGER, ol_o_id INTEGER, ol_number INTEGER,
             ol_i_id INTEGER NOT NULL REFERENCES item, ol_quantity INTEGER NOT NULL,
-            ol_amount REAL NOT NULL, PRIMARY KEY (ol_d_id, ol_o_id, ol_number),
+            ol_amount FLOAT8 NOT NULL, PRIMARY KEY (ol_d_id, ol_o_id, ol_number),
             FOREIGN KEY (ol_d_id, ol_o_id) REFERENCES orders) WITHOUT ROWID;
           INSERT INTO warehouse VALUES (1, 0.1);
           """);
