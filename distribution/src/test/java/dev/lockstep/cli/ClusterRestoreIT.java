@@ -102,7 +102,8 @@ final class ClusterRestoreIT {
     assertThat(run(1, "restore", backup, "--into", node + "/billing", "--set-back"))
         .contains("a backup of shop, not of billing");
 
-    try (Connection open = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection open =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
         Statement statement = open.createStatement()) {
       open.setAutoCommit(false);
       assertThat(valueOf(statement)).isEqualTo("wrong");

@@ -115,7 +115,7 @@ final class InstalledClusterIT {
             url,
             System.getProperty("java.home"));
 
-    assertThat(run.out().lines()).containsExactly("hex(a)", "6772C3B6C39F65");
+    assertThat(run.out().lines()).containsExactly("hex", "6772C3B6C39F65");
     assertThat(run.err()).contains("cannot read the standard input: it is not in UTF-8");
     assertThat(run.exitCode()).isEqualTo(1);
   }
