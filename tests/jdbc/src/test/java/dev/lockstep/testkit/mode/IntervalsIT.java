@@ -106,7 +106,7 @@ final class IntervalsIT {
       assertThat(column.getString("TYPE_NAME")).isEqualTo("interval");
       assertThat(column.getInt("DATA_TYPE")).isEqualTo(Types.OTHER);
       assertThat(query.getMetaData().getColumnTypeName(1)).isEqualTo("interval");
-      assertThat(query.getParameterMetaData().getParameterTypeName(1)).isEqualTo("interval");
+      assertThat(query.getParameterMetaData().getParameterTypeName(1)).isEqualTo("INTERVAL");
     }
   }
 

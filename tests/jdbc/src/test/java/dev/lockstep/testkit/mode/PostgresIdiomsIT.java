@@ -79,7 +79,7 @@ final class PostgresIdiomsIT {
         .containsExactly("true ".repeat(10).strip());
     try (ResultSet column = sql.connection().getMetaData().getColumns(null, null, "event", "a")) {
       column.next();
-      assertThat(column.getString("COLUMN_DEF")).isEqualTo("CURRENT_TIMESTAMP");
+      assertThat(column.getString("COLUMN_DEF")).isEqualTo("now()");
     }
   }
 

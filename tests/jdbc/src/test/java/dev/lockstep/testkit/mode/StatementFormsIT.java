@@ -1,7 +1,6 @@
 package dev.lockstep.testkit.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.math.BigDecimal;
@@ -73,12 +72,10 @@ final class StatementFormsIT {
 
   @Test
   void boundStepIsNotRoundedToAnInteger() throws SQLException {
-    assertThat(
-            sql.run("SELECT generate_series(1, 4, ?)", new BigDecimal("1.5")).stream()
-                .map(Double::valueOf))
-        .containsExactly(1.0, 2.5, 4.0);
-    assertThatThrownBy(() -> sql.run("SELECT generate_series(1, 4, ?)", 1.5))
-        .isInstanceOf(SQLException.class);
+    for (Object step : new Object[] {new BigDecimal("1.5"), 1.5}) {
+      assertThat(sql.run("SELECT generate_series(1, 4, ?)", step).stream().map(Double::valueOf))
+          .containsExactly(1.0, 2.5, 4.0);
+    }
   }
 
   @Test
