@@ -16,7 +16,7 @@
 
   <properties>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <test.jvms.perCore>1.5</test.jvms.perCore>
+    <test.jvms.perCore>1</test.jvms.perCore>
     <!-- Operators download the distribution; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -444,10 +444,6 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <properties>
-        <!-- The slow tests keep several processes busy each. -->
-        <test.jvms.perCore>1</test.jvms.perCore>
-      </properties>
       <build>
         <plugins>
           <plugin>

@@ -15,7 +15,7 @@
   <description>Faults, histories, members, snapshots, repairs and security, on real and simulated clusters.</description>
 
   <properties>
-    <test.jvms.perCore>1.5</test.jvms.perCore>
+    <test.jvms.perCore>1</test.jvms.perCore>
   </properties>
 
   <dependencies>
@@ -104,10 +104,6 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <properties>
-        <!-- The slow tests keep several processes busy each. -->
-        <test.jvms.perCore>1</test.jvms.perCore>
-      </properties>
       <build>
         <plugins>
           <plugin>
