@@ -25,6 +25,7 @@ import org.hibernate.LockMode;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.dialect.lock.PessimisticEntityLockException;
+import org.hibernate.exception.GenericJDBCException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -66,13 +67,16 @@ final class HibernateLockRequestsIT {
     TRANSLATED;
 
     /** Unless JPA has started it, Hibernate 7 throws its own exceptions in lock() and refresh(). */
-    Class<?> timeoutException() {
+    Class<?> timeoutException(int timeoutMillis) {
       if (org.hibernate.Version.getVersionString().startsWith("6")) {
         return LockTimeoutException.class;
       }
       return switch (this) {
         case LOCK -> PessimisticEntityLockException.class;
         case REFRESH -> org.hibernate.exception.LockTimeoutException.class;
+        // It locks these by a second query, and resets lock_timeout in the aborted transaction.
+        case FETCH_JOIN, DISTINCT ->
+            timeoutMillis > 0 ? GenericJDBCException.class : PessimisticLockException.class;
         default -> PessimisticLockException.class;
       };
     }
@@ -169,7 +173,7 @@ final class HibernateLockRequestsIT {
                 "%s %s",
                 mode,
                 millis)
-            .isInstanceOf(way.timeoutException())
+            .isInstanceOf(way.timeoutException(millis))
             .hasStackTraceContaining(millis == 0 ? "has locked" : "within 30 ms");
       }
     }
