@@ -72,7 +72,7 @@ final class Connector {
         remember(requested, met);
         ConnectionSettings settings = guess.forDatabase(met);
         if (settings.connectsLike(guess)) {
-          client.keepKind();
+          client.keepKind(TimestampGuard.needsLocalTimes(settings));
           return new LockstepConnection(settings, client);
         }
         guess = settings;

@@ -34,6 +34,11 @@ final class TimestampGuard {
         : settings.momentFormat();
   }
 
+  /** Whether a database that names {@code timestamps = utc} refuses this connection. */
+  static boolean needsLocalTimes(ConnectionSettings settings) {
+    return settings.isStandardMode() && !settings.namesDialect() && !isInUtc(settings);
+  }
+
   static void check(LockstepConnection connection) throws SQLException {
     ConnectionSettings settings = connection.settings();
     if (appliesTo(settings, connection.client().welcome())

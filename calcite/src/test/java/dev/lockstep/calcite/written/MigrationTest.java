@@ -73,6 +73,28 @@ final class MigrationTest {
   }
 
   @Test
+  void defaultOfADomainIsMigratedOnce() throws Exception {
+    db.run("CREATE DOMAIN stamp AS timestamp DEFAULT now()");
+    db.plant(
+        "CREATE TABLE t (n INT, a TIMESTAMP DEFAULT (" + NOW + "))",
+        "CREATE TABLE t (n INT, a stamp)",
+        null);
+
+    assertThat(migrate()).isEmpty();
+
+    assertThat(db.text("t"))
+        .isEqualTo(
+            "CREATE TABLE t (n INT, a stamp DEFAULT (CURRENT_TIMESTAMP AT TIME ZONE 'UTC'))");
+    assertThat(db.migrations()).isEmpty();
+  }
+
+  @Test
+  void objectThatAwaitsNoMigrationIsRefused() {
+    assertThatThrownBy(() -> db.run("ALTER VIEW nothing MIGRATE")).hasMessageContaining("42704");
+    assertThatThrownBy(() -> db.run("ALTER TABLE sale MIGRATE")).hasMessageContaining("42704");
+  }
+
+  @Test
   void newObjectsNeedNoMigration() throws Exception {
     db.run(
         """
@@ -195,6 +217,7 @@ final class MigrationTest {
         "TIMESTAMP; (" + NOW + "); now(); (now() AT TIME ZONE 'UTC')",
         "TIMESTAMP; (" + NOW + "); LOCALTIMESTAMP; (CURRENT_TIMESTAMP AT TIME ZONE 'UTC')",
         "TIMESTAMP; CURRENT_TIMESTAMP; ; (CURRENT_TIMESTAMP AT TIME ZONE 'UTC')",
+        "TIMESTAMP; (datetime('now')); (datetime('now')); ((datetime('now') AT TIME ZONE 'UTC'))",
         "DATE; CURRENT_DATE; CURRENT_DATE; (CAST(now() AT TIME ZONE 'UTC' AS DATE))",
         "TIME; CURRENT_TIME; CURRENT_TIME; (time('now'))"
       })

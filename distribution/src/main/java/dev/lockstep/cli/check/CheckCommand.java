@@ -118,7 +118,8 @@ public final class CheckCommand implements Callable<Integer> {
     for (Path file : files.ordered()) {
       Migration migration = Migration.read(file, encoding);
       boolean replaces = !noPlaceholders && (files.ofFlyway() || !placeholders.isEmpty());
-      migrations.add(replaces ? migration.withPlaceholders(placeholders) : migration);
+      String schema = sqlMode == SqlModeFlag.STANDARD ? "public" : "main";
+      migrations.add(replaces ? migration.withPlaceholders(placeholders, schema) : migration);
     }
     return migrations;
   }

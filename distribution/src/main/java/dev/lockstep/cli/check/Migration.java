@@ -39,9 +39,9 @@ record Migration(Path file, String text) {
   /**
    * Replaces placeholders as Flyway does: whatever their case, and also in strings and comments.
    */
-  Migration withPlaceholders(Map<String, String> given) throws IOException {
+  Migration withPlaceholders(Map<String, String> given, String defaultSchema) throws IOException {
     Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    values.put("flyway:defaultSchema", "main");
+    values.put("flyway:defaultSchema", defaultSchema);
     values.put("flyway:database", "main");
     values.put("flyway:user", ThrowawayNode.ADMINISTRATOR);
     values.put("flyway:table", "flyway_schema_history");

@@ -39,13 +39,13 @@ final class MigrationTrial {
    */
   void run(Migration migration) throws SQLException {
     List<Migration.Step> steps = migration.steps();
-    boolean hasRealSchemas = Boolean.parseBoolean(connection.getClientInfo("realSchemas"));
+    boolean isStandardMode = "standard".equals(connection.getClientInfo("sqlMode"));
     connection.setAutoCommit(
         steps.stream()
             .map(Migration.Step::sql)
             .allMatch(sql ->
                 sql.equalsIgnoreCase("VACUUM")
-                    || (hasRealSchemas && CONCURRENT_INDEX.matcher(sql).lookingAt())));
+                    || (isStandardMode && CONCURRENT_INDEX.matcher(sql).lookingAt())));
     for (Migration.Step step : steps) {
       try {
         report.ran(step, execute(step.sql()));

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -68,6 +69,21 @@ final class ReleasedCopiesIT {
     }
     database.verifyKindAndGuards();
     administer("DROP DATABASE " + name);
+  }
+
+  @Test
+  void dumpIsImportedBeforeTheLastNodeIsUpgraded() throws Exception {
+    try (LocalCluster mixed =
+        LocalCluster.start(directory.resolve("mixed"), 1, node -> node.withFormatMax(6))) {
+      String dump = ReleasedFile.OF_0_5_0.unpackDump(directory).toString();
+
+      ProgramRun.expecting(0, "import", dump, mixed.jdbcUrl());
+
+      try (Connection connection =
+          DriverManager.getConnection(mixed.jdbcUrl() + "?options=-c%20TimeZone=UTC")) {
+        assertThat(connection.getClientInfo("timestamps")).isEqualTo("utc");
+      }
+    }
   }
 
   private void restore(ReleasedFile file, String source) throws Exception {

@@ -24,6 +24,7 @@ import java.util.Objects;
 public record GuardSettings(String isolation, String timestamps) {
   public static final GuardSettings UPGRADED = new GuardSettings(null, null);
 
+  private static final String FORMAT_NOT_AGREED = "55000";
   private static final String OF_TABLES = " WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'";
 
   public GuardSettings {
@@ -92,15 +93,20 @@ public record GuardSettings(String isolation, String timestamps) {
   private static void set(
       String name, String value, Connection target, boolean wasEmpty, ImportReport report)
       throws SQLException {
+    String outcome = "the database had tables, and has not taken these settings from the source";
     if (wasEmpty) {
       try (Statement statement = target.createStatement()) {
         statement.execute(statement(name, value));
+        outcome = "the database has taken these settings from the source";
+      } catch (SQLException e) {
+        if (!FORMAT_NOT_AGREED.equals(e.getSQLState())) {
+          throw e;
+        }
+        outcome =
+            "the database counts as upgraded while a node runs an older version, and has not"
+                + " taken these settings from the source";
       }
     }
-    report.changed(
-        wasEmpty
-            ? "the database has taken these settings from the source"
-            : "the database had tables, and has not taken these settings from the source",
-        name + " = " + value);
+    report.changed(outcome, name + " = " + value);
   }
 }

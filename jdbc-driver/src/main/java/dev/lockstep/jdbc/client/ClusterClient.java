@@ -129,9 +129,14 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Ties the connection to the kind that the database has now. A later switch closes it. */
-  public void keepKind() {
-    links.keepKind();
+  /**
+   * Ties the connection to the kind that the database has now. A later switch closes it.
+   *
+   * @param needsLocalTimes whether it is also closed if the database gets timestamps in UTC, as by
+   *     the restore of an old backup
+   */
+  public void keepKind(boolean needsLocalTimes) {
+    links.keepKind(needsLocalTimes);
   }
 
   /**

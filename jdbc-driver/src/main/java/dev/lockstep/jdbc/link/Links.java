@@ -92,8 +92,8 @@ public final class Links {
   }
 
   /** Accepts only nodes that name the same kind of database as the latest one, from now on. */
-  public void keepKind() {
-    finder.requireKind(welcome.standardMode());
+  public void keepKind(boolean needsLocalTimes) {
+    finder.requireKind(welcome.standardMode(), needsLocalTimes);
   }
 
   /** Returns why the nodes do not serve yet, if that is what the latest search has met. */

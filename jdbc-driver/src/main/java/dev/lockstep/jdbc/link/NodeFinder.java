@@ -7,6 +7,7 @@ import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.ServerMessage.Welcome;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,6 +52,8 @@ public final class NodeFinder {
   /** Whether the database must be of PostgreSQL's kind or of SQLite's; null if either will do. */
   private volatile Boolean requiresStandardMode;
 
+  private volatile boolean requiresLocalTimes;
+
   private volatile boolean isSwitched;
 
   /** The value of {@link Hello#BESIDE}, or null. */
@@ -66,7 +69,8 @@ public final class NodeFinder {
     this.options = options;
   }
 
-  void requireKind(boolean isStandardMode) {
+  void requireKind(boolean isStandardMode, boolean needsLocalTimes) {
+    requiresLocalTimes = needsLocalTimes;
     requiresStandardMode = isStandardMode;
   }
 
@@ -271,25 +275,31 @@ public final class NodeFinder {
   }
 
   /**
-   * Closes a link to a node with another kind of database, which would read the connection's SQL
-   * and values differently. A switch only ever leads from SQLite's kind to PostgreSQL's.
+   * Closes a link to a node whose database would read the connection's SQL and values differently.
+   * A switch only ever leads from SQLite's kind to PostgreSQL's.
    */
   private void checkKind(Link link) throws IOException {
     Boolean required = requiresStandardMode;
-    if (required == null || required == link.welcome().standardMode()) {
-      return;
+    if (required != null && required != link.welcome().standardMode()) {
+      link.close();
+      throw required
+          ? new IOException(link.address() + " has not applied the switch of sql_mode yet")
+          : switched(link, "the database was switched to PostgreSQL's kind");
+    } else if (requiresLocalTimes
+        && "utc".equals(link.welcome().settings().get(Welcome.TIMESTAMPS))) {
+      link.close();
+      throw switched(link, "the database may now hold timestamps in UTC");
     }
-    link.close();
-    if (required) {
-      throw new IOException(link.address() + " has not applied the switch of sql_mode yet");
-    }
+  }
+
+  private HandshakeRefusedException switched(Link link, String change) {
     isSwitched = true;
-    throw new HandshakeRefusedException(
+    return new HandshakeRefusedException(
         link.address(),
         new Failure(
             FailureKind.STATEMENT,
             DriverSqlState.ADMIN_SHUTDOWN.code(),
-            "the database was switched to PostgreSQL's kind: open a new connection"));
+            change + ": open a new connection"));
   }
 
   private Link connect(NodeAddress address, int timeoutMillis) throws IOException {

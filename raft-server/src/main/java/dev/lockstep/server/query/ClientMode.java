@@ -15,7 +15,7 @@ import dev.lockstep.sql.runtime.stored.DatabaseSettings;
  */
 public final class ClientMode {
   private static final Failure RECONNECT =
-      Failures.unavailable("the database has changed its SQL mode: connect again");
+      Failures.unavailable("the database has changed its SQL mode or timestamps: connect again");
 
   private final ServedDatabase database;
   private final DatabaseSettings welcomed;
@@ -44,13 +44,17 @@ public final class ClientMode {
   }
 
   /**
-   * Returns a failure that makes the driver reconnect, if the database has switched its mode since
-   * the greeting. Otherwise returns null.
+   * Returns a failure that makes the driver reconnect, if the database has switched its mode or got
+   * timestamps in UTC since the greeting. Otherwise returns null.
    */
   Failure reconnection(ClientMessage message) {
     boolean hasSql =
         message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
-    return hasSql && isDriver && welcomed.standardMode() != isStandard() ? RECONNECT : null;
+    DatabaseSettings present = database.replica().settings();
+    boolean hasChanged =
+        present.standardMode() != welcomed.standardMode()
+            || (present.hasUtcTimestamps() && !welcomed.hasUtcTimestamps());
+    return hasSql && isDriver && hasChanged ? RECONNECT : null;
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.DateCalls;
 import dev.lockstep.sql.syntax.Constraint;
@@ -20,6 +21,7 @@ import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
@@ -100,16 +102,24 @@ public final class Migration {
   }
 
   /**
-   * Migrates an object. Does nothing if it is gone or needs no migration.
+   * Migrates an object.
    *
-   * @throws StatementException if it must stay as it is stored
+   * @throws StatementException if it is gone, needs no migration, or must stay as it is stored
    */
   public void migrate(ObjectId id) throws StatementException, SQLException {
+    if (!awaitsMigration(id)) {
+      throw Refusal.of(SqlState.UNDEFINED_OBJECT, "no such object awaits a migration");
+    }
     String obstacle = tryToMigrate(id);
     if (obstacle != null) {
       throw Refusal.unsupported(obstacle);
     }
     patch.raiseVersion();
+  }
+
+  private boolean awaitsMigration(ObjectId id) throws StatementException, SQLException {
+    SchemaObject object = workspace.model().object(id);
+    return object != null && isOutdated(object, workspace.catalog());
   }
 
   /** Migrates all objects that can be. */
@@ -122,11 +132,10 @@ public final class Migration {
   /** Returns null, or why the object must stay. Then nothing was added to the workspace. */
   private String tryToMigrate(ObjectId id) throws StatementException, SQLException {
     SchemaObject object = workspace.model().object(id);
-    if (object == null || !isOutdated(object, workspace.catalog())) {
+    if (!awaitsMigration(id)) {
       return null;
     } else if (object.kind() == Kind.TABLE) {
-      migrateDefaults(object);
-      return null;
+      return migrateDefaults(object);
     }
     Forms forms = translate(object);
     if (forms == null) {
@@ -240,7 +249,8 @@ public final class Migration {
     }
   }
 
-  private void migrateDefaults(SchemaObject table) throws StatementException, SQLException {
+  /** Returns null, or why the table must stay. */
+  private String migrateDefaults(SchemaObject table) throws StatementException, SQLException {
     TableText written =
         table.writtenText() == null
             ? TableText.stored(TableText.withoutTypeChecks(table.stored().sql()))
@@ -249,12 +259,21 @@ public final class Migration {
     EditedText text = new EditedText(written.sql());
     truthfulDefaults(table, workspace.catalog())
         .forEach((column, value) -> {
-          for (Constraint old :
-              computations.getOrDefault(TableText.Place.ofDefault(column), List.of())) {
-            text.replace(TableText.expression(old).span(), value);
+          List<Constraint> defaults =
+              computations.getOrDefault(TableText.Place.ofDefault(column), List.of());
+          defaults.forEach(old -> text.replace(TableText.expression(old).span(), value));
+          if (defaults.isEmpty()) {
+            // The column has the default of its domain.
+            Span definition = written.column(column).span();
+            text.replace(definition, text.original(definition) + " DEFAULT " + value);
           }
         });
+    if (text.current().equals(table.writtenText())) {
+      // The leader would otherwise send the statement again after each success.
+      return table.stored().label() + " stays as it is stored: its text cannot name the zone";
+    }
     patch.set(table.stored(), table.stored().sql(), text.current());
+    return null;
   }
 
   /** Returns the new texts of a table's defaults, by their columns. */

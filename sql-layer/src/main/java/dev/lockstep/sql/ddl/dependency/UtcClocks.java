@@ -90,6 +90,10 @@ final class UtcClocks {
           "statement_timestamp",
           "clock_timestamp" ->
           new InUtc("(" + name + arguments + " AT TIME ZONE 'UTC')", SECONDS);
+      case "datetime" -> {
+        String inUtc = "(" + name + arguments + " AT TIME ZONE 'UTC')";
+        yield new InUtc(inUtc, inUtc);
+      }
       case "localtimestamp" -> new InUtc("(" + now + ")", SECONDS);
       case "current_date" -> new InUtc("(CAST(now() AT TIME ZONE 'UTC' AS DATE))", "(date('now'))");
       case "current_time", "localtime" -> new InUtc("(CAST(" + now + " AS TIME))", "(time('now'))");

@@ -95,6 +95,23 @@ final class UpgradeGuardsIT {
     }
   }
 
+  /** The restore of an old backup sets the guard under open connections. */
+  @Test
+  void guardEndsTheOpenConnectionsThatItWouldRefuse() throws SQLException {
+    administrator.run("ALTER DATABASE SET timestamps = local");
+    TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+    try (SqlSession plain = connect("");
+        SqlSession withDialect = connect("dialect=postgresql15")) {
+      administrator.run("ALTER DATABASE SET timestamps = utc");
+
+      assertThatThrownBy(() -> plain.run("UPDATE event SET seen = now()"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57P01"));
+      assertThat(plain.connection().isClosed()).isTrue();
+      assertThat(withDialect.query("SELECT seen FROM event")).isEqualTo("2026-07-01 12:00:00");
+    }
+  }
+
   @Test
   void plainUrlLosesNoUpdate() throws SQLException {
     try (SqlSession sql = connect("")) {
