@@ -53,6 +53,7 @@ final class DocumentationTest {
 
   private static final Pattern RELEASE = Pattern.compile("(?m)^## \\[?(\\d+\\.\\d+\\.\\d+)");
   private static final Pattern DATA_FORMAT = Pattern.compile("(?i)\\b(log|data)\\s+format\\s+\\d");
+  private static final Pattern OLD_DIALECT = Pattern.compile("postgresql15");
 
   private static Stream<String> commands() throws IOException {
     List<String> commands = new ArrayList<>();
@@ -105,7 +106,9 @@ final class DocumentationTest {
 
   @Test
   void continuousIntegrationRunsTheTestCommandOfTheQuickStart() {
-    assertThat(ROOT.resolve(".ci/run")).content().contains("\nbuild ./mvnw verify \"-P$profiles\"\n");
+    assertThat(ROOT.resolve(".ci/run"))
+        .content()
+        .contains("\nbuild ./mvnw verify \"-P$profiles\"\n");
   }
 
   /**
@@ -200,7 +203,7 @@ final class DocumentationTest {
     List<String> found = new ArrayList<>();
     for (Path page : pages) {
       String text = Files.readString(page);
-      Stream.of(oldVersion, DATA_FORMAT)
+      Stream.of(oldVersion, DATA_FORMAT, OLD_DIALECT)
           .flatMap(pattern -> pattern.matcher(text).results())
           .forEach(match -> found.add(docs.relativize(page) + ": " + match.group()));
     }
