@@ -76,21 +76,35 @@ final class ScriptBudgetTest {
     cluster.assertEqual();
   }
 
+  /** A leader of format 2 gave a costly commit a budget from what its steps had taken. */
   @Test
   @Tag("slow")
-  void commitMayTakeAsMuchAsItsStepsTook() throws Exception {
-    cluster.execute(alice, "UPDATE size SET n = 1500000");
+  void commitMayTakeAsMuchAsItsEntryAllows() throws Exception {
     TestTransaction transaction = cluster.begin(alice);
     transaction.step("SELECT count(*) FROM edge");
     transaction.step(COUNT);
     transaction.commit();
-
-    TransactionCommand command = (TransactionCommand) Command.decode(transaction.commit.command());
-    assertThat(command.operationsMax()).isGreaterThan(10 * OperationBudget.SCRIPT_LEAST);
+    TransactionCommand commit = (TransactionCommand) Command.decode(transaction.commit.command());
     cluster.deliverAll();
-    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
-    assertThat(cluster.counter("committedInPlace")).isEqualTo(1);
+    cluster.execute(alice, "UPDATE size SET n = 1500000");
+
+    assertLost(repeat(commit, 0));
+    assertThat(repeat(commit, 20 * OperationBudget.SCRIPT_LEAST)).isEqualTo(Done.INSTANCE);
     cluster.assertEqual();
+  }
+
+  private CommandResult repeat(TransactionCommand commit, long operationsMax) {
+    return cluster.apply(
+        new TransactionCommand(
+            commit.database(),
+            alice,
+            cluster.nextSequence(alice),
+            commit.clock(),
+            commit.seed(),
+            commit.seenIndex(),
+            operationsMax,
+            commit.foreignKeys(),
+            commit.steps()));
   }
 
   /**

@@ -16,7 +16,6 @@ import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseSettings;
 import dev.lockstep.sql.runtime.stored.InternalTables;
@@ -240,8 +239,7 @@ public final class AccessStatements {
             + " WHERE kind = 'secret')"
             + rowOfId(name)
             + furtherRows(name, user.options())
-            + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "")
-            + formatMark(user.options());
+            + (user.ifNotExists() ? " ON CONFLICT DO NOTHING" : "");
     String summary = "CREATE USER " + name + user.options();
     return statement(sql, new AccessChange(summary, name, user.options().password(), false));
   }
@@ -272,11 +270,6 @@ public final class AccessStatements {
     return "%s, '%s', '', 0, %s".formatted(grantee, AccessTable.NO_LOGIN, mayLogIn ? "NULL" : "''");
   }
 
-  /** A node of an older version would let the user log in. */
-  private static String formatMark(AccessCommand.UserOptions options) {
-    return Boolean.FALSE.equals(options.login()) ? " " + FormatGate.mark(5, "NOLOGIN") : "";
-  }
-
   private static AnalyzedStatement alter(String name, AccessCommand.UserOptions options)
       throws StatementException {
     refuseEverybody(name);
@@ -299,12 +292,7 @@ public final class AccessStatements {
     boolean passwordOnly =
         options.superuser() == null && options.login() == null && options.password() != null;
     return statement(
-        INSERT
-            + "("
-            + row
-            + ") ON CONFLICT DO UPDATE SET "
-            + String.join(", ", changes)
-            + formatMark(options),
+        INSERT + "(" + row + ") ON CONFLICT DO UPDATE SET " + String.join(", ", changes),
         new AccessChange("ALTER USER " + name + options, name, options.password(), passwordOnly));
   }
 

@@ -5,11 +5,9 @@ import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.SequenceCatalog;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.Privilege;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DefaultPrivileges;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -109,8 +107,7 @@ record SequenceGrants(Catalog catalog, GrantScope scope) {
             + (command.onSequences() ? " ON NEW SEQUENCES" : " ON NEW TABLES")
             + (scope.isNamed() ? " IN SCHEMA " + schema : "");
     return AnalyzedStatement.changingAccess(
-        sql + " " + FormatGate.mark(FirstFormat.DEFAULT_PRIVILEGES, "ALTER DEFAULT PRIVILEGES"),
-        AccessStatements.change(command.grants(), what, grantees).onObjects());
+        sql, AccessStatements.change(command.grants(), what, grantees).onObjects());
   }
 
   /**

@@ -7,11 +7,9 @@ import dev.lockstep.sql.catalog.UserTypes;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.lower.value.EnumSql;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.FormatGate;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.runtime.value.EnumType;
 import dev.lockstep.sql.syntax.Alteration;
@@ -55,13 +53,6 @@ final class UserTypeChanges {
       throws StatementException, SQLException {
     try {
       Domain domain = withCheckedCollation(Domain.of(sql, create));
-      if (domain.collation() != null) {
-        // The domain's view has no place for the mark that keeps it from older members.
-        patch
-            .workspace()
-            .addVerbatim(
-                "SELECT " + FormatGate.mark(FirstFormat.COLLATIONS, "COLLATE in a domain") + " 1");
-      }
       domains.create(domain.withName(newName(sql, create.name())));
     } catch (StatementException e) {
       throw e.withoutPlace();
