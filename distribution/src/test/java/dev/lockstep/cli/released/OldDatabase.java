@@ -40,8 +40,13 @@ record OldDatabase(ReleasedFile file, String url) {
     }
   }
 
-  /** Connects with the plain URL, as a program in UTC. */
+  /** Connects in UTC. The checks visit other zones, which the guard allows only with a dialect. */
   Connection connect() throws SQLException {
+    return file.has("sqlite") ? connectPlainly() : connect(IN_UTC + "&dialect=postgresql15");
+  }
+
+  /** Connects with the plain URL, as a program in UTC. */
+  private Connection connectPlainly() throws SQLException {
     return file.has("sqlite") ? DriverManager.getConnection(url) : connect(IN_UTC);
   }
 
@@ -75,7 +80,7 @@ record OldDatabase(ReleasedFile file, String url) {
 
   /** Checks the kind and both guards, and ends the guards. */
   void verifyKindAndGuards() throws SQLException {
-    try (Connection connection = connect()) {
+    try (Connection connection = connectPlainly()) {
       assertThat(connection.getClientInfo("sqlMode"))
           .isEqualTo(file.has("sqlite") ? "sqlite" : "standard");
       assertThat(connection.getTransactionIsolation())

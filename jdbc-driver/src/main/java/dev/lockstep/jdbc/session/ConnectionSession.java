@@ -6,10 +6,12 @@ import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.metadata.DriverSqlToken;
 import dev.lockstep.jdbc.text.SqlText;
+import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.ZoneNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +36,9 @@ public final class ConnectionSession {
   /** The zone until SET TIME ZONE; null if the session has none. */
   private final ZoneId firstZone;
 
+  /** Whether the database's setting {@code timestamps} applies to this session. */
+  private final boolean isGuarded;
+
   private final List<Mark> savepoints = new ArrayList<>();
   private volatile SettingScopes settings = SettingScopes.NONE;
 
@@ -46,10 +51,11 @@ public final class ConnectionSession {
   /** The latest conflict whose rollback has been followed. */
   private SQLException conflict;
 
-  ConnectionSession(ClusterClient client, ZoneId firstZone) {
+  ConnectionSession(ClusterClient client, ZoneId firstZone, boolean isGuarded) {
     this.client = client;
     this.locks = client.advisoryLocks();
     this.firstZone = firstZone;
+    this.isGuarded = isGuarded;
   }
 
   /** Makes the present settings those of a new connection. */
@@ -90,6 +96,9 @@ public final class ConnectionSession {
 
   /** Sets a checked value, or resets the setting if that is null. */
   void set(String name, String value, boolean isLocal, boolean inTransaction) throws SQLException {
+    if (name.equals(SessionSettings.TIME_ZONE) && value != null) {
+      checkZone(ZoneNames.zoneOf(value));
+    }
     SettingScopes next = settings.with(name, value, isLocal);
     if (!next.current().fitsSession() || !next.ofSession().fitsSession()) {
       throw DriverSqlState.TOO_LARGE.exception(
@@ -100,6 +109,17 @@ public final class ConnectionSession {
               + " bytes in all");
     }
     change(next, inTransaction);
+  }
+
+  private void checkZone(ZoneId zone) throws SQLException {
+    if (isGuarded
+        && "utc".equals(client.welcome().settings().get(Welcome.TIMESTAMPS))
+        && !zone.normalized().equals(ZoneOffset.UTC)) {
+      throw DriverSqlState.WRONG_SQL_MODE.exception(
+          "this upgraded database may hold timestamps in UTC, so its sessions stay in UTC. Convert"
+              + " the timestamp columns, confirm with ALTER DATABASE SET timestamps = local, and"
+              + " connect again. See \"From 0.5.0\" in UPGRADING.md");
+    }
   }
 
   void resetAll(boolean inTransaction) {

@@ -51,7 +51,7 @@ public final class SessionTransactions {
     this.client = client;
     this.warnings = warnings;
     this.onEnd = onEnd;
-    this.session = new ConnectionSession(client, settings.firstZone());
+    this.session = new ConnectionSession(client, settings.firstZone(), !settings.namesDialect());
     client.describeWith(session::changed);
     this.sessionRunner = new SessionRunner(this, client, session);
     this.explicit = new ExplicitTransaction(client, session);

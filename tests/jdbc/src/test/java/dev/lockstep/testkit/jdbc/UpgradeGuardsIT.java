@@ -95,6 +95,26 @@ final class UpgradeGuardsIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET TIME ZONE 'Europe/Berlin'",
+        "SET timezone = 'Europe/Berlin'",
+        "SELECT set_config('timezone', 'Europe/Berlin', false)"
+      })
+  void guardedSessionCannotLeaveUtc(String change) throws SQLException {
+    try (SqlSession plain = connect("");
+        SqlSession withDialect = connect("dialect=postgresql15")) {
+      assertThatThrownBy(() -> plain.run(change))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55000"));
+      plain.run("SET TIME ZONE 'Etc/UTC'", "RESET TIME ZONE");
+
+      withDialect.run(change);
+      assertThat(withDialect.query("SHOW TIME ZONE")).isEqualTo("Europe/Berlin");
+    }
+  }
+
   /** The restore of an old backup sets the guard under open connections. */
   @Test
   void guardEndsTheOpenConnectionsThatItWouldRefuse() throws SQLException {
