@@ -134,7 +134,11 @@ class EmbeddedNodeIT {
     }
     String insert = "INSERT INTO t " + query;
 
-    execute(url(), "CREATE TABLE t (a INTEGER PRIMARY KEY)", "INSERT INTO t VALUES (7)");
+    // Only SQLite's mode lets a statement of this depth reach SQLite.
+    execute(
+        url() + "?sqlMode=sqlite",
+        "CREATE TABLE t (a INTEGER PRIMARY KEY)",
+        "INSERT INTO t VALUES (7)");
     execute(url(), query, query, insert, "DELETE FROM t WHERE a > 7");
     execute(url(), "BEGIN", query, insert, "COMMIT");
 

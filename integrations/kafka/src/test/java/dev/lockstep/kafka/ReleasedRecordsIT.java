@@ -55,7 +55,9 @@ final class ReleasedRecordsIT {
     TimeZone usual = TimeZone.getDefault();
     TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
     try (LocalCluster cluster = LocalCluster.start(directory, 1);
-        Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        // The dialect lets the writer pass the guard.
+        Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + "?dialect=postgresql15");
         Statement sql = connection.createStatement()) {
       create(sql);
       sql.execute("ALTER DATABASE SET timestamps = utc");

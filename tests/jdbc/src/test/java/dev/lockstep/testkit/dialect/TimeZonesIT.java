@@ -198,7 +198,8 @@ final class TimeZonesIT {
             "ALTER DATABASE SET sql_mode = standard");
       }
       try (Connection session =
-          DriverManager.getConnection(other.jdbcUrl() + "?options=-c%20TimeZone=UTC")) {
+          DriverManager.getConnection(
+              other.jdbcUrl() + "?options=-c%20TimeZone=UTC&dialect=postgresql15")) {
         assertThat(warningOf(session, "SELECT * FROM outer_view")).isEmpty();
         execute(session, "SET TIME ZONE 'Asia/Tokyo'");
 
