@@ -166,6 +166,7 @@ final class NewOrderIT {
       if (!"40001".equals(e.getSQLState())) {
         throw e;
       }
+      client.connection.rollback();
       lost.incrementAndGet();
       return false;
     }

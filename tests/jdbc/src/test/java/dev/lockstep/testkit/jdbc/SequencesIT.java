@@ -365,8 +365,8 @@ final class SequencesIT {
     withRowid();
     String lent = turnsLent();
 
-    assertThat(generatedKey(first)).isEqualTo(1);
-    assertThat(generatedKey(second)).isEqualTo(2);
+    assertThat(generatedKey(first, "k")).isEqualTo(1);
+    assertThat(generatedKey(second, "k")).isEqualTo(2);
     second.commit();
     first.commit();
 
@@ -529,19 +529,19 @@ final class SequencesIT {
 
   @Test
   void generatedKeyIsTheNumberAndNotTheRowid() throws SQLException {
-    assertThat(generatedKey(first)).isEqualTo(10);
-    assertThat(generatedKey(second)).isEqualTo(11);
+    assertThat(generatedKey(first, "id")).isEqualTo(10);
+    assertThat(generatedKey(second, "id")).isEqualTo(11);
     second.commit();
     first.commit();
     assertThat(numbers(autocommit, IDS)).containsExactly(10L, 11L);
   }
 
-  private static long generatedKey(Connection connection) throws SQLException {
+  private static long generatedKey(Connection connection, String column) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("INSERT INTO item (name) VALUES ('a')", Statement.RETURN_GENERATED_KEYS);
       try (ResultSet keys = statement.getGeneratedKeys()) {
         keys.next();
-        return keys.getLong("id");
+        return keys.getLong(column);
       }
     }
   }
@@ -600,7 +600,7 @@ final class SequencesIT {
   @Test
   void rangesAndKeysStayTheSameAtTheNextLeader() throws Exception {
     withRowid();
-    assertThat(generatedKey(first)).isEqualTo(1);
+    assertThat(generatedKey(first, "k")).isEqualTo(1);
     assertThat(numbers(first, "INSERT INTO item (name) VALUES ('b'), ('c') RETURNING id"))
         .containsExactly(11L, 12L);
     assertThat(numbers(first, "UPDATE item SET name = nextval('numbers') RETURNING name"))
