@@ -80,7 +80,6 @@ final class TranslatedValuesIT {
           DATE '2026-03-08' - INTERVAL '7 days' | 2026-03-01
           DATE '2026-01-31' + INTERVAL '1 mon 1 day 01:30' | 2026-03-01 01:30:00
           DATE '2026-03-01' + 2 * '1.5 hours'::interval | 2026-03-01 03:00:00
-          DATE '2026-03-01' + NULL * INTERVAL '1 day' | null
           EXTRACT(EPOCH FROM ('2026-03-01 11:00:00.5' - '2026-03-01 10:00:00')) | 3600.5
           N'Łódź' | Łódź
           LEFT(N'Łódź', 2) | Łó
@@ -107,6 +106,7 @@ final class TranslatedValuesIT {
           SELECT '{1}'::int[] | 42704 | INT[]
           SELECT '2026-03-01'::date + 7 | 0AL01 | INTERVAL
           SELECT DATE '2026-03-01' + INTERVAL '1 month' - 1 | 0AL01 | INTERVAL
+          SELECT DATE '2026-03-01' + NULL * INTERVAL '1 day' | 42601 | computed or fractional
           SELECT now() - INTERVAL '7 moons' | 22007 | 7 moons
           SELECT 'a' REGEXP '(' | 2201B | missing closing
           SELECT 'a' REGEXP '((a{999}){999}){999}' | 2201B | repetitions
