@@ -162,6 +162,7 @@
   <build>
     <plugins>
       <!-- ExposedIT: Exposed is for Kotlin. Before javac, which then finds its class. -->
+      <!-- The compiler needs the system property ide.can.use.coroutines.fork, which .mvn/jvm.config sets for the whole parallel build. -->
       <plugin>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-maven-plugin</artifactId>
