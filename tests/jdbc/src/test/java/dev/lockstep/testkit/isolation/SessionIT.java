@@ -258,9 +258,12 @@ final class SessionIT {
         assertThat(run(ann, "INSERT INTO note (n) VALUES (1) RETURNING author")).isEqualTo("ann");
         run(ann, "UPDATE note SET n = 2");
       }
-      assertThat(carried).hasSize(2).endsWith("[]");
-      assertThat(carried.getFirst())
-          .contains("app.user", "lockstep.version", "session_authorization");
+      assertThat(carried)
+          .containsExactly(
+              "[app.user, default_transaction_isolation, lockstep.literal_floats,"
+                  + " lockstep.long_quotients, lockstep.numeric_oids, lockstep.real_schemas,"
+                  + " lockstep.version, session_authorization, timezone, transaction_isolation]",
+              "[]");
     }
   }
 

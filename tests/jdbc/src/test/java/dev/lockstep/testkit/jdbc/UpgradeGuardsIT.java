@@ -3,7 +3,9 @@ package dev.lockstep.testkit.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.junit.LockstepExtension;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -112,6 +115,21 @@ final class UpgradeGuardsIT {
 
       withDialect.run(change);
       assertThat(withDialect.query("SHOW TIME ZONE")).isEqualTo("Europe/Berlin");
+    }
+  }
+
+  @Test
+  void userWithoutRightsChangesNeitherGuard(@TempDir Path directory) throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 1)) {
+      try (SqlSession first = SqlSession.open(cluster.jdbcUrl())) {
+        first.run("CREATE USER ann SUPERUSER PASSWORD 'secret'; CREATE USER bob PASSWORD 'secret'");
+      }
+      try (SqlSession bob = SqlSession.open(cluster.jdbcUrl() + "?user=bob&password=secret")) {
+        bob.assertRefused(
+            "ALTER DATABASE SET timestamps = local", "42501", "only an administrator");
+        bob.assertRefused(
+            "ALTER DATABASE RESET default_transaction_isolation", "42501", "only an administrator");
+      }
     }
   }
 
