@@ -50,7 +50,7 @@ final class RestartedArchiveIT {
 
   private static void run(NodeConfig config, String... statements) throws Exception {
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
         client.openSession();
         for (String sql : statements) {

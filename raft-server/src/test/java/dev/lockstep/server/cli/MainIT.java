@@ -1,7 +1,6 @@
 package dev.lockstep.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
@@ -17,7 +16,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command line with real ports and directories: exit codes and what the user is told. */
 @Tag("slow")
 final class MainIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path data;
   private NodeConfig config;
@@ -117,7 +114,7 @@ final class MainIT {
   @Test
   void statusOfARunningNode() throws Exception {
     try (LockstepNode running = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> running.status().leads());
+      TestNodes.awaitLead(running);
 
       CommandRun run = status(running.clientPort());
 
@@ -131,7 +128,7 @@ final class MainIT {
   @Test
   void diagnosticsHoldWhatTheNodeSaysOfItself() throws Exception {
     try (LockstepNode running = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> running.status().leads());
+      TestNodes.awaitLead(running);
       String address = "127.0.0.1:" + running.clientPort();
       Path file = data.resolve("node.zip");
 

@@ -1,7 +1,6 @@
 package dev.lockstep.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.BoundInstant;
 import dev.lockstep.protocol.ClientMessage.Hello;
@@ -15,7 +14,6 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -31,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The kind of the database decides the SQL, whichever driver and URL a greeting comes from. */
 final class GreetingsIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String BERLIN = "Europe/Berlin";
 
   private static final Map<String, String> ZONED =
@@ -69,7 +66,7 @@ final class GreetingsIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
     try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
       client.openSession();
       assertThat(
@@ -153,7 +150,7 @@ final class GreetingsIT {
   void theSqlFollowsASwitchOfTheKind(@TempDir Path data) throws Exception {
     String sql = "SELECT date('2026-01-01') + 7";
     try (LockstepNode sqlite = LockstepNode.start(TestNodes.single(data).withStandardMode(false))) {
-      await().atMost(PATIENCE).until(() -> sqlite.status().leads());
+      TestNodes.awaitLead(sqlite);
       try (ProtocolClient tool = connect(sqlite, ProtocolClient.helloOf(TestNodes.DATABASE));
           ProtocolClient driver = connect(sqlite, DIALECT_15)) {
         assertThat(tool.query(sql)).containsExactly(List.of(2033L));

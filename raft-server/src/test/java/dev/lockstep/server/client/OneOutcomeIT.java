@@ -56,7 +56,7 @@ final class OneOutcomeIT {
   @BeforeAll
   static void start() throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
   }
 
   @AfterAll

@@ -1,7 +1,6 @@
 package dev.lockstep.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ServerMessage;
@@ -45,7 +44,7 @@ final class OneTranslationIT {
   void everyGreetingGetsTheSameTranslation(@TempDir Path data) throws Exception {
     LockstepNode node = LockstepNode.start(TestNodes.single(data));
     try {
-      await().until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       int port = node.clientPort();
       List<List<Object>> expected;
       try (ProtocolClient client = ProtocolClient.connect(port, TestNodes.DATABASE)) {

@@ -45,7 +45,7 @@ final class RepeatedCallIT {
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
     try (ProtocolClient client = connect()) {
       assertThat(client.execute(SCHEMA)).isInstanceOf(Executed.class);
     }

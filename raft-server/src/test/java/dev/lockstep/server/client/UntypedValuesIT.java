@@ -1,7 +1,6 @@
 package dev.lockstep.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.DoublePrecision;
 import dev.lockstep.protocol.ServerMessage;
@@ -26,7 +25,7 @@ final class UntypedValuesIT {
   void valueOfAnotherTypeThanTheAssumedOneIsRefused(@TempDir Path data) throws Exception {
     LockstepNode node = LockstepNode.start(TestNodes.single(data));
     try {
-      await().until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       try (ProtocolClient opened = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
         client = opened;
         client.openSession();

@@ -46,7 +46,7 @@ final class IdleConnectionsIT {
     List<SocketChannel> clients = new ArrayList<>(CONNECTIONS);
     try (LockstepNode node = LockstepNode.start(config);
         ProtocolClient active = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       active.openSession();
       active.execute("CREATE TABLE t(a)");
       long heapBefore = usedHeap();

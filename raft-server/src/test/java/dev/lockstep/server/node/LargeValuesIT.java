@@ -1,7 +1,6 @@
 package dev.lockstep.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage;
@@ -9,7 +8,6 @@ import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.server.ProtocolClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The largest values. */
 @Tag("slow")
 final class LargeValuesIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String INSERT = "INSERT INTO large VALUES (?, ?)";
 
   @TempDir private Path directory;
@@ -31,7 +28,7 @@ final class LargeValuesIT {
   @BeforeEach
   void start() throws Exception {
     node = LockstepNode.start(TestNodes.single(directory));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
     client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE);
     client.openSession();
     assertThat(client.execute("CREATE TABLE large(id INTEGER PRIMARY KEY, v BYTEA)"))

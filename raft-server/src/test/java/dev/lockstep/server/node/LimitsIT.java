@@ -38,7 +38,7 @@ final class LimitsIT {
         LockstepNode.start(
             TestNodes.single(data)
                 .withLimits(NodeLimits.DEFAULT.withConnectionsMax(3).withWork(work)));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
   }
 
   @AfterAll

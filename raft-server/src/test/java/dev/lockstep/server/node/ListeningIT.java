@@ -1,7 +1,6 @@
 package dev.lockstep.server.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.FreePorts;
 import java.io.IOException;
@@ -9,7 +8,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Where nodes listen that do not have a plain address of their own. */
 @Tag("slow")
 final class ListeningIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path data;
 
@@ -32,7 +29,7 @@ final class ListeningIT {
 
   private static void startAndStop(NodeConfig config) throws Exception {
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
     }
   }
 
@@ -57,7 +54,7 @@ final class ListeningIT {
     int port = config.members().get(0).raftPort();
 
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       new Socket("127.0.0.1", port).close();
       assertThatThrownBy(() -> new Socket("127.0.0.2", port).close())
           .isInstanceOf(ConnectException.class);

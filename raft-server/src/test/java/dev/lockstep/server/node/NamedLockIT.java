@@ -43,7 +43,7 @@ final class NamedLockIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(directory));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
   }
 
   @AfterAll

@@ -55,7 +55,7 @@ final class ResumedTransactionIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(directory));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
   }
 
   @AfterAll

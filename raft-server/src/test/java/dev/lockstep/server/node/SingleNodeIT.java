@@ -43,7 +43,7 @@ final class SingleNodeIT {
   @BeforeAll
   static void startNode() throws Exception {
     node = LockstepNode.start(TestNodes.single(data));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
   }
 
   @AfterAll
@@ -93,7 +93,7 @@ final class SingleNodeIT {
   @Test
   void newDatabaseServesItsFirstClientInTheNewestFormat(@TempDir Path empty) throws Exception {
     try (LockstepNode fresh = LockstepNode.start(TestNodes.single(empty))) {
-      await().atMost(PATIENCE).until(() -> fresh.status().leads());
+      TestNodes.awaitLead(fresh);
       try (ProtocolClient first = ProtocolClient.connect(fresh.clientPort(), TestNodes.DATABASE)) {
         first.openSession();
       }

@@ -1,8 +1,12 @@
 package dev.lockstep.server.node;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.lockstep.server.FreePorts;
+import dev.lockstep.server.apply.Replica;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +24,14 @@ public final class TestNodes {
   /** The first of several members, of which the others may never start. */
   public static NodeConfig firstOf(Path data, int count) throws IOException {
     return configs(data, count).get(0);
+  }
+
+  /** Waits until a node leads, and has made the entries with which a database begins. */
+  public static void awaitLead(LockstepNode node) {
+    Replica replica = node.databases().first().latest().replica();
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .until(() -> node.status().leads() && replica.members().history().isPresent());
   }
 
   public static List<NodeConfig> configs(Path data, int count) throws IOException {

@@ -44,7 +44,7 @@ final class BackupCommandIT {
     NodeConfig config = TestNodes.single(shared.resolve("old"));
     backup = shared.resolve("shop.db");
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
         client.openSession();
         for (String setting : List.of("cascading_drop = off", "auto_analyze = off")) {
@@ -115,7 +115,7 @@ final class BackupCommandIT {
       assertThat(run.exitCode()).as(run.err()).isZero();
       for (int start = 0; start < 2; start++) {
         try (LockstepNode node = LockstepNode.start(config)) {
-          await().atMost(PATIENCE).until(() -> node.status().leads());
+          TestNodes.awaitLead(node);
           try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
             client.openSession();
             assertThat(client.execute("INSERT INTO t(text) VALUES ('new')"))
@@ -134,7 +134,7 @@ final class BackupCommandIT {
     assertThat(restore(backup, config).exitCode()).isZero();
 
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       assertThat(node.status().values()).containsEntry("setting.cascadingDrop", "off");
     }
   }

@@ -1,7 +1,6 @@
 package dev.lockstep.server.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.ProtocolClient;
@@ -12,7 +11,6 @@ import dev.lockstep.server.node.TestNodes;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -47,7 +45,7 @@ final class RecoverCommandIT {
   /** Returns the applied index after the statement. */
   private static long write(NodeConfig config, String sql) throws Exception {
     try (LockstepNode node = LockstepNode.start(config)) {
-      await().atMost(Duration.ofMinutes(5)).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
         client.openSession();
         assertThat(client.execute(sql)).isInstanceOf(ServerMessage.Executed.class);

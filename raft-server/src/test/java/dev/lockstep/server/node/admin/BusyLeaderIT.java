@@ -1,7 +1,6 @@
 package dev.lockstep.server.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
@@ -13,7 +12,6 @@ import dev.lockstep.server.node.TestNodes;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +24,7 @@ final class BusyLeaderIT {
   void backupRepeatsItsRead(@TempDir Path directory) throws Exception {
     LogFactory logs = (options, machine) -> busy(JRaftLog.open(options, machine));
     try (LockstepNode node = LockstepNode.start(TestNodes.single(directory), logs)) {
-      await().atMost(Duration.ofMinutes(5)).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       InetSocketAddress address = new InetSocketAddress("127.0.0.1", node.clientPort());
       refusalsLeft.set(3);
 

@@ -2,7 +2,6 @@ package dev.lockstep.server.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.backup.BackupException;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two backups that are made as the same file, as by a timer that does not wait for the former. */
 final class ClusterBackupIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String ID = "11111111-aaaa-4aaa-8aaa-aaaaaaaaaaaa";
 
   @TempDir Path directory;
@@ -44,7 +42,7 @@ final class ClusterBackupIT {
   void startNode() throws Exception {
     file = Files.createDirectory(directory.resolve("backups")).resolve("shop.db");
     node = LockstepNode.start(TestNodes.single(directory.resolve("data")));
-    await().atMost(PATIENCE).until(() -> node.status().leads());
+    TestNodes.awaitLead(node);
     try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), "shop")) {
       client.openSession();
       client.execute("CREATE TABLE t(id INTEGER PRIMARY KEY)");

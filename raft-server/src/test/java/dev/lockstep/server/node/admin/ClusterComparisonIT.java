@@ -1,8 +1,8 @@
 package dev.lockstep.server.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.Proposal;
@@ -16,7 +16,6 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,7 @@ final class ClusterComparisonIT {
   void comparisonWaitsForALongWrite(@TempDir Path directory) throws Exception {
     LogFactory logs = (options, machine) -> busyTwice(JRaftLog.open(options, machine));
     try (LockstepNode node = LockstepNode.start(TestNodes.single(directory), logs)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      TestNodes.awaitLead(node);
       ClusterComparison comparison =
           new ClusterComparison(PeerLogin.NOBODY, TestNodes.DATABASE, (int) PATIENCE.toMillis());
 
@@ -42,7 +41,6 @@ final class ClusterComparisonIT {
 
   /** Refuses the comparison's first two proposals, as the barrier of a long write does. */
   private ReplicatedLog busyTwice(ReplicatedLog log) {
-    byte[] comparison = new FixContent(TestNodes.DATABASE).encode();
     return (ReplicatedLog)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -50,7 +48,7 @@ final class ClusterComparisonIT {
             (proxy, method, arguments) -> {
               if (method.getName().equals("propose")
                   && arguments[1] instanceof Proposal proposal
-                  && Arrays.equals(proposal.command(), comparison)
+                  && Command.decode(proposal.command()) instanceof FixContent
                   && attempts.incrementAndGet() <= 2) {
                 proposal.failed(new LogFailure(LogFailure.Kind.BUSY, "waits for a long write"));
                 return null;
