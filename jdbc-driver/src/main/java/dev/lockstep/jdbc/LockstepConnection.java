@@ -121,7 +121,8 @@ final class LockstepConnection extends UnsupportedConnection
   }
 
   Escapes.Context escapes() {
-    return new Escapes.Context(moments, settings.database(), settings.get(ConnectionProperty.USER));
+    return new Escapes.Context(
+        isStandardMode(), moments, settings.database(), settings.get(ConnectionProperty.USER));
   }
 
   @Override

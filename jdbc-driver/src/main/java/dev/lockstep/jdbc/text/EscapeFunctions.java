@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Translates the functions of the JDBC escape {@code {fn …}} (JDBC 4.3, appendix C) to SQLite. Each
- * function is a template in which {@code $1} stands for the first argument.
+ * function is a template in which {@code $1} stands for the first argument. {@link StandardEscapes}
+ * replaces some of them.
  */
 final class EscapeFunctions {
   /** The four categories of functions that {@link java.sql.DatabaseMetaData} lists. */
@@ -233,11 +234,11 @@ final class EscapeFunctions {
     return switch (upper) {
       case "DATABASE" -> none(name, arguments, Escapes.quoted(context.database()));
       case "USER" -> none(name, arguments, Escapes.quoted(context.user()));
-      case "CONVERT" -> convert(arguments);
-      case "EXTRACT" -> extract(arguments);
-      case "TIMESTAMPADD" -> timestampAdd(arguments);
-      case "TIMESTAMPDIFF" -> timestampDiff(arguments);
-      default -> byTemplate(name, function, arguments);
+      case "CONVERT" -> convert(arguments, context);
+      case "EXTRACT" -> extract(arguments, context);
+      case "TIMESTAMPADD" -> timestampAdd(arguments, context);
+      case "TIMESTAMPDIFF" -> timestampDiff(arguments, context);
+      default -> byTemplate(name, function, arguments, context);
     };
   }
 
@@ -252,7 +253,8 @@ final class EscapeFunctions {
     }
   }
 
-  private static String byTemplate(String name, Function function, List<String> arguments) {
+  private static String byTemplate(
+      String name, Function function, List<String> arguments, Escapes.Context context) {
     String template = function.templates().get(arguments.size());
     if (template == null) {
       throw new IllegalArgumentException(
@@ -268,7 +270,7 @@ final class EscapeFunctions {
     if (unit && arguments.size() == most) {
       return inUnit(template, arguments.subList(0, last), arguments.get(last));
     }
-    return filled(template, arguments);
+    return filled(context.template(name.toUpperCase(Locale.ROOT), template), arguments);
   }
 
   /**
@@ -332,49 +334,61 @@ final class EscapeFunctions {
 
   // ---- functions that take keywords as arguments
 
-  private static String convert(List<String> arguments) throws SQLException {
+  private static String convert(List<String> arguments, Escapes.Context context)
+      throws SQLException {
     checkCount("CONVERT", arguments, 2);
     String type = arguments.get(1).toUpperCase(Locale.ROOT);
     String sqlName = type.startsWith("SQL_") ? type.substring(4) : type;
-    List<String> value = arguments.subList(0, 1);
-    return switch (sqlName) {
-      case "BIGINT" -> filled("CAST($1 AS BIGINT)", value);
-      case "INTEGER", "SMALLINT", "TINYINT" -> filled("CAST($1 AS INTEGER)", value);
-      case "BIT", "BOOLEAN" -> filled("(CAST($1 AS NUMERIC) <> 0)", value);
-      case "DECIMAL", "NUMERIC" -> filled("CAST($1 AS NUMERIC)", value);
-      case "DOUBLE", "FLOAT", "REAL" -> filled("CAST($1 AS REAL)", value);
-      case "CHAR", "VARCHAR", "LONGVARCHAR", "NCHAR", "NVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" ->
-          filled("CAST($1 AS TEXT)", value);
-      case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> filled("CAST($1 AS BLOB)", value);
-      case "DATE" -> filled("date($1)", value);
-      case "TIME" -> filled("time($1)", value);
-      case "TIMESTAMP" -> filled(TIMESTAMP, value);
-      default ->
-          throw DriverSqlState.NOT_SUPPORTED.exception(
-              "{fn CONVERT} to " + arguments.get(1) + " is not supported");
-    };
+    String template =
+        switch (sqlName) {
+          case "BIGINT" -> "CAST($1 AS BIGINT)";
+          case "INTEGER", "SMALLINT", "TINYINT" -> "CAST($1 AS INTEGER)";
+          case "BIT", "BOOLEAN" -> "(CAST($1 AS NUMERIC) <> 0)";
+          case "DECIMAL", "NUMERIC" -> "CAST($1 AS NUMERIC)";
+          case "DOUBLE", "FLOAT", "REAL" -> "CAST($1 AS REAL)";
+          case "CHAR",
+              "VARCHAR",
+              "LONGVARCHAR",
+              "NCHAR",
+              "NVARCHAR",
+              "LONGNVARCHAR",
+              "CLOB",
+              "NCLOB" ->
+              "CAST($1 AS TEXT)";
+          case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "CAST($1 AS BLOB)";
+          case "DATE" -> "date($1)";
+          case "TIME" -> "time($1)";
+          case "TIMESTAMP" -> TIMESTAMP;
+          default ->
+              throw DriverSqlState.NOT_SUPPORTED.exception(
+                  "{fn CONVERT} to " + arguments.get(1) + " is not supported");
+        };
+    return filled(context.template("CONVERT " + sqlName, template), arguments.subList(0, 1));
   }
 
-  private static String extract(List<String> arguments) {
+  private static String extract(List<String> arguments, Escapes.Context context) {
     checkCount("EXTRACT", arguments, 2);
-    List<String> value = arguments.subList(1, 2);
-    return switch (arguments.get(0).toUpperCase(Locale.ROOT)) {
-      case "YEAR" -> filled(field("%Y"), value);
-      case "MONTH" -> filled(field("%m"), value);
-      case "DAY" -> filled(field("%d"), value);
-      case "HOUR" -> filled(field("%H"), value);
-      case "MINUTE" -> filled(field("%M"), value);
-      case "SECOND" -> filled("CAST(strftime('%f', $1) AS NUMERIC)", value);
-      default ->
-          throw new IllegalArgumentException(
-              "extracts YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, not " + arguments.get(0));
-    };
+    String field = arguments.get(0).toUpperCase(Locale.ROOT);
+    String template =
+        switch (field) {
+          case "YEAR" -> field("%Y");
+          case "MONTH" -> field("%m");
+          case "DAY" -> field("%d");
+          case "HOUR" -> field("%H");
+          case "MINUTE" -> field("%M");
+          case "SECOND" -> "CAST(strftime('%f', $1) AS NUMERIC)";
+          default ->
+              throw new IllegalArgumentException(
+                  "extracts YEAR, MONTH, DAY, HOUR, MINUTE, SECOND, not " + arguments.get(0));
+        };
+    return filled(context.template("EXTRACT " + field, template), arguments.subList(1, 2));
   }
 
-  private static String timestampAdd(List<String> arguments) {
+  private static String timestampAdd(List<String> arguments, Escapes.Context context) {
     checkCount("TIMESTAMPADD", arguments, 3);
+    String unit = interval(arguments.get(0));
     String modifier =
-        switch (interval(arguments.get(0))) {
+        switch (unit) {
           // As in ODBC, the unit FRAC_SECOND means nanoseconds.
           case "FRAC_SECOND" -> "(CAST($1 AS REAL) / 1000000000) || ' seconds'";
           case "SECOND" -> "($1) || ' seconds'";
@@ -387,15 +401,15 @@ final class EscapeFunctions {
           case "YEAR" -> "($1) || ' years', 'floor'";
           default -> throw noInterval(arguments.get(0));
         };
-    return filled(
-        "replace(strftime('%Y-%m-%d %H:%M:%f', $2, " + modifier + "), '.000', '')",
-        arguments.subList(1, 3));
+    String template = "replace(strftime('%Y-%m-%d %H:%M:%f', $2, " + modifier + "), '.000', '')";
+    return filled(context.template("TIMESTAMPADD " + unit, template), arguments.subList(1, 3));
   }
 
-  private static String timestampDiff(List<String> arguments) {
+  private static String timestampDiff(List<String> arguments, Escapes.Context context) {
     checkCount("TIMESTAMPDIFF", arguments, 3);
+    String unit = interval(arguments.get(0));
     String template =
-        switch (interval(arguments.get(0))) {
+        switch (unit) {
           case "FRAC_SECOND" -> "(" + inMillis(1) + " * 1000000)";
           case "SECOND" -> inMillis(1_000);
           case "MINUTE" -> inMillis(60_000);
@@ -407,7 +421,7 @@ final class EscapeFunctions {
           case "YEAR" -> inMonths(12);
           default -> throw noInterval(arguments.get(0));
         };
-    return filled(template, arguments.subList(1, 3));
+    return filled(context.template("TIMESTAMPDIFF " + unit, template), arguments.subList(1, 3));
   }
 
   /**

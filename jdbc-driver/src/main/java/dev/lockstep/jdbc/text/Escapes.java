@@ -29,7 +29,12 @@ public final class Escapes {
    * @param moments the connection's storage format for dates and times. Literals are converted to
    *     this format so that they match stored values
    */
-  public record Context(MomentFormat moments, String database, String user) {}
+  public record Context(boolean standardMode, MomentFormat moments, String database, String user) {
+    /** Returns the template of a call in this connection's mode. */
+    String template(String call, String ofSqlite) {
+      return standardMode ? StandardEscapes.TEMPLATES.getOrDefault(call, ofSqlite) : ofSqlite;
+    }
+  }
 
   private final String sql;
   private final Context context;
@@ -126,18 +131,18 @@ public final class Escapes {
 
   private String date(int start, String content) throws SQLException {
     Moment moment = moment(start, literal(start, content, false), DATE, "'yyyy-mm-dd'");
-    return literal(context.moments().stored(moment.local().toLocalDate()));
+    return typed("DATE", context.moments().stored(moment.local().toLocalDate()));
   }
 
   private String time(int start, String content) throws SQLException {
     Moment moment = moment(start, literal(start, content, false), TIME, "'hh:mm:ss'");
-    return literal(context.moments().stored(moment.local().toLocalTime()));
+    return typed("TIME", context.moments().stored(moment.local().toLocalTime()));
   }
 
   private String timestamp(int start, String content) throws SQLException {
     Moment moment =
         moment(start, literal(start, content, false), TIMESTAMP, "'yyyy-mm-dd hh:mm:ss[.f]'");
-    return literal(context.moments().stored(moment.local()));
+    return typed("TIMESTAMP", context.moments().stored(moment.local()));
   }
 
   private Moment moment(int start, String text, Pattern form, String wanted) throws SQLException {
@@ -161,8 +166,11 @@ public final class Escapes {
     return quoted ? content : content.substring(1, content.length() - 1);
   }
 
-  private static String literal(Object stored) {
-    return stored instanceof String text ? quoted(text) : stored.toString();
+  private String typed(String type, Object stored) {
+    if (!(stored instanceof String text)) {
+      return stored.toString();
+    }
+    return context.standardMode() ? type + " " + quoted(text) : quoted(text);
   }
 
   static String quoted(String text) {

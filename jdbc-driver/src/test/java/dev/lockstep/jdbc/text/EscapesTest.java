@@ -21,7 +21,7 @@ final class EscapesTest {
   private static final MomentFormat TEXT = MomentFormat.text(ZoneOffset.UTC);
 
   private static String plain(String sql) throws SQLException {
-    return Escapes.replacedIn(sql, new Escapes.Context(TEXT, "shop", "o'ann"));
+    return Escapes.replacedIn(sql, new Escapes.Context(false, TEXT, "shop", "o'ann"));
   }
 
   @ParameterizedTest
@@ -64,7 +64,7 @@ final class EscapesTest {
     MomentFormat millis = new MomentFormat(ZoneOffset.UTC, DateTimeForm.EPOCH_MILLIS, null);
     assertThat(
             Escapes.replacedIn(
-                "{ts '1970-01-01 00:00:01'}", new Escapes.Context(millis, "shop", "ann")))
+                "{ts '1970-01-01 00:00:01'}", new Escapes.Context(false, millis, "shop", "ann")))
         .isEqualTo("1000");
   }
 
