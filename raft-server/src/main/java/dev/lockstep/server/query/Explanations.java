@@ -7,6 +7,7 @@ import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.Explanation;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +46,8 @@ final class Explanations {
     if (statement != null) {
       add("kind", statement.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
       add("writes", statement.writes() ? "yes" : "no");
-      add("tables read", String.join(", ", explanation.reads()));
-      add("tables written", String.join(", ", explanation.writes()));
+      add("tables read", QualifiedName.inMessage(String.join(", ", explanation.reads())));
+      add("tables written", QualifiedName.inMessage(String.join(", ", explanation.writes())));
       add("cost", explanation.cost());
     }
     if (refused != null) {
@@ -72,7 +73,7 @@ final class Explanations {
     String type = column.declaredType().isEmpty() ? "of no declared type" : column.declaredType();
     return column.table().isEmpty()
         ? column.label() + ": " + type
-        : column.label() + ": " + type + ", from " + column.table();
+        : column.label() + ": " + type + ", from " + QualifiedName.inMessage(column.table());
   }
 
   private static String route(Execute execute, AnalyzedStatement statement, Plan.Purpose purpose) {

@@ -33,7 +33,7 @@ final class BatchDefinitionsIT {
 
   @BeforeAll
   static void startNode() throws Exception {
-    node = LocalCluster.startInSqliteMode(directory, 1);
+    node = LocalCluster.start(directory, 1);
     node.awaitLeader(Duration.ofMinutes(5));
   }
 
@@ -113,6 +113,9 @@ final class BatchDefinitionsIT {
     assertThatThrownBy(() -> batch(autoCommit, child, "TRUNCATE TABLE t"))
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23503"));
+    if (!autoCommit) {
+      connection.rollback();
+    }
     assertThat(value("SELECT count(*) FROM t")).isEqualTo("1");
   }
 
@@ -133,8 +136,8 @@ final class BatchDefinitionsIT {
 
     batch(
         true,
-        "CREATE TABLE child AS SELECT rowid, v + 1 FROM t LIMIT (SELECT max(v) FROM t); -- one row",
-        "UPDATE child SET id = `v + 1`");
+        "CREATE TABLE child AS SELECT id, v + 1 FROM t LIMIT (SELECT max(v) FROM t); -- one row",
+        "UPDATE child SET id = \"?column?\"");
 
     assertThat(value("SELECT group_concat(id) FROM child")).isEqualTo("2");
   }

@@ -32,7 +32,7 @@ final class ExplainLockstepIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.startInSqliteMode(directory, 3);
+    nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(PATIENCE);
     try (Connection connection = connect("");
         Statement statement = connection.createStatement()) {
@@ -181,15 +181,31 @@ final class ExplainLockstepIT {
       assertThat(explain(connection, "SELECT * FROM parent").get("route")).contains("snapshot");
       assertThat(explain(connection, "SELECT * FROM lockstep.nodes"))
           .containsEntry("tables read", "lockstep.nodes")
-          .containsEntry("column 3", "port: INTEGER, from nodes");
+          .containsEntry("column 3", "port: INTEGER, from lockstep.nodes");
       connection.commit();
     }
   }
 
   @Test
-  void sqlitesOwnExplanationsPassThrough() throws SQLException {
+  void tablesAreNamedWithTheirSchemas() throws SQLException {
     try (Connection connection = connect("");
         Statement statement = connection.createStatement()) {
+      statement.execute("CREATE SCHEMA app; CREATE TABLE app.visit (n INT)");
+
+      assertThat(explain(connection, "UPDATE app.visit SET n = n + 1 RETURNING n"))
+          .containsEntry("tables written", "app.visit");
+      assertThat(explain(connection, "SELECT n FROM app.visit"))
+          .containsEntry("tables read", "app.visit")
+          .containsEntry("column 1", "n: INT, from app.visit");
+    }
+  }
+
+  @Test
+  void sqlitesOwnExplanationsPassThroughInItsMode(@TempDir Path data) throws Exception {
+    try (LocalCluster sqlite = LocalCluster.startInSqliteMode(data, 1);
+        Connection connection = DriverManager.getConnection(sqlite.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE parent(a)");
       try (ResultSet plan = statement.executeQuery("EXPLAIN QUERY PLAN SELECT * FROM parent")) {
         assertThat(plan.next()).isTrue();
         assertThat(plan.getString("detail")).contains("SCAN parent");

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Queries in transactions whose answers may differ between nodes. */
+/**
+ * Queries in transactions whose answers may differ between nodes. Most are about SQLite's own
+ * functions, so they run in its mode.
+ */
 @Tag("slow")
 final class NodeValuesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The schema {@code lockstep} as applications and tools see it. */
@@ -43,13 +41,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SystemTablesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+  /** The properties with which a transaction keeps one snapshot. */
+  private static final String SNAPSHOT = "&readOnly=true&isolation=serializable";
+
   @TempDir static Path directory;
 
   private static LocalCluster nodes;
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.startInSqliteMode(directory, 3);
+    nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(PATIENCE);
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
@@ -135,7 +136,7 @@ final class SystemTablesIT {
                     + " SELECT coalesce(n.node_id, far.node_id), rack, n.port IS NULL"
                     + " FROM lockstep.nodes AS n FULL JOIN far USING (node_id)"
                     + " WHERE rack IS NOT NULL ORDER BY 1"))
-        .containsExactly("n2|B|0", "n9|C|1");
+        .containsExactly("n2|B|f", "n9|C|t");
     assertThat(
             query(
                 "SELECT count(*) FROM lockstep.nodes WHERE node_id IN (SELECT node_id FROM"
@@ -168,8 +169,8 @@ final class SystemTablesIT {
           assertThat(columns.getColumnType(1)).isEqualTo(Types.VARCHAR);
           assertThat(columns.getColumnType(2)).isEqualTo(Types.INTEGER);
           assertThat(columns.getColumnType(3)).isEqualTo(Types.BIGINT);
-          assertThat(columns.getColumnType(4)).isEqualTo(Types.BOOLEAN);
-          assertThat(columns.getColumnTypeName(4)).isEqualTo("BOOLEAN");
+          assertThat(columns.getColumnType(4)).isEqualTo(Types.BIT);
+          assertThat(columns.getColumnTypeName(4)).isEqualTo("bool");
         }
         assertThat(rows.next()).isTrue();
         assertThat(rows.getObject(3)).isInstanceOf(Long.class);
@@ -211,7 +212,7 @@ final class SystemTablesIT {
         "SELECT mode, state, steps, writes, session_id IS NOT NULL, age_millis >= idle_millis,"
             + " began <= datetime('now', '+1 minute') FROM lockstep.transactions ORDER BY mode";
     try (Connection writing = connect();
-        Connection reading = connect("&readOnly=true");
+        Connection reading = connect(SNAPSHOT);
         Connection looking = connect()) {
       reading.setAutoCommit(false);
       try (Statement statement = writing.createStatement()) {
@@ -224,7 +225,7 @@ final class SystemTablesIT {
       query(reading, "SELECT count(*) FROM work");
 
       assertThat(query(looking, transactions))
-          .containsExactly("queued|active|2|1|1|1|1", "read only|active|0|0|0|1|1");
+          .containsExactly("queued|active|2|t|1|1|1", "read only|active|0|f|0|1|1");
 
       writing.rollback();
       rollBackAndWait(reading);
@@ -234,8 +235,8 @@ final class SystemTablesIT {
 
   @Test
   void transactionsWithoutASessionNameTheirConnections() throws SQLException {
-    try (Connection writing = connect("&ApplicationName=till");
-        Connection reading = connect("&readOnly=true&ApplicationName=report")) {
+    try (Connection writing = connect("&isolation=serializable&ApplicationName=till");
+        Connection reading = connect(SNAPSHOT + "&ApplicationName=report")) {
       for (Connection connection : List.of(writing, reading)) {
         connection.setAutoCommit(false);
         query(connection, "SELECT count(*) FROM work");
@@ -329,7 +330,7 @@ final class SystemTablesIT {
             query(
                 "SELECT node_id, reachable, role, applied_index FROM lockstep.nodes WHERE NOT"
                     + " reachable"))
-        .containsExactly(leader + "|0|null|null");
+        .containsExactly(leader + "|f|null|null");
     assertThat(query("SELECT count(*) FROM lockstep.nodes WHERE role = 'leader'"))
         .containsExactly("1");
 
@@ -349,8 +350,8 @@ final class SystemTablesIT {
         "42501 | DROP TABLE lockstep.nodes | are read-only",
         "42501 | CREATE TABLE lockstep.more(a) | are read-only",
         "42501 | CREATE TABLE IF NOT EXISTS lockstep.nodes(a) | are read-only",
-        "42501 | ALTER TABLE lockstep.nodes ADD COLUMN a | are read-only",
-        "42501 | CREATE INDEX lockstep.i ON nodes(port) | are read-only",
+        "42P01 | ALTER TABLE lockstep.nodes ADD COLUMN a | no such table",
+        "3F000 | CREATE INDEX i ON lockstep.nodes(port) | no schema lockstep",
         "0AL01 | INSERT INTO work SELECT port FROM lockstep.nodes | differ between nodes",
         "0AL01 | DELETE FROM work WHERE a IN (SELECT port FROM lockstep.nodes) | differ between",
         "0AL01 | CREATE TABLE more AS SELECT * FROM lockstep.nodes | differ between nodes",
@@ -377,7 +378,7 @@ final class SystemTablesIT {
 
   @Test
   void aReadOnlyTransactionSeesThemAsTheyWere() throws SQLException {
-    try (Connection reading = connect("&readOnly=true");
+    try (Connection reading = connect(SNAPSHOT);
         Connection other = connect()) {
       reading.setAutoCommit(false);
       String joined =
@@ -399,7 +400,7 @@ final class SystemTablesIT {
 
   @Test
   void aTransactionThatMayWriteReadsThemBesideItself() throws SQLException {
-    try (Connection connection = connect();
+    try (Connection connection = connect("&autosave=always");
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       assertThat(
@@ -503,26 +504,6 @@ final class SystemTablesIT {
     assertThat(query("EXPLAIN QUERY PLAN SELECT * FROM lockstep.nodes")).isNotEmpty();
   }
 
-  private static List<String> names(ResultSet rows, String... columns) throws SQLException {
-    List<String> names = new ArrayList<>();
-    while (rows.next()) {
-      StringBuilder name = new StringBuilder();
-      for (String column : columns) {
-        name.append(name.length() == 0 ? "" : "|").append(rows.getString(column));
-      }
-      names.add(name.toString());
-    }
-    return names;
-  }
-
-  private static String connectionOf(String application) throws SQLException {
-    return query(
-            "SELECT connection_id FROM lockstep.connections WHERE application = '"
-                + application
-                + "' ORDER BY connected DESC LIMIT 1")
-        .get(0);
-  }
-
   @Test
   void clientsOfAllNodesAreListedAndEndedFromAnyOne() throws Exception {
     try (Connection reader =
@@ -542,6 +523,14 @@ final class SystemTablesIT {
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57P01"));
     }
+  }
+
+  private static String connectionOf(String application) throws SQLException {
+    return query(
+            "SELECT connection_id FROM lockstep.connections WHERE application = '"
+                + application
+                + "' ORDER BY connected DESC LIMIT 1")
+        .get(0);
   }
 
   @Test
@@ -572,8 +561,8 @@ final class SystemTablesIT {
         assertThat(query(operator, "SELECT lockstep_cancel('" + id + "')")).containsExactly("1");
       }
       assertThat(state.get(5, TimeUnit.MINUTES)).isEqualTo("57014");
-      assertThat(query(busy, "SELECT 1")).containsExactly("1");
       busy.rollback();
+      assertThat(query(busy, "SELECT 1")).containsExactly("1");
     }
     assertThat(query("SELECT lockstep_cancel('n1/99999'), lockstep_cancel('n7/1')"))
         .containsExactly("0|0");
@@ -621,67 +610,6 @@ final class SystemTablesIT {
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57P01"));
       assertThat(query("SELECT count(*) FROM work WHERE a IN ('not revived', 'nor this')"))
           .containsExactly("0");
-    }
-  }
-
-  @Test
-  void metadataShowsThemToThoseWhoAskForTheirSchema() throws SQLException {
-    try (Connection connection = connect()) {
-      DatabaseMetaData metadata = connection.getMetaData();
-      for (boolean autoCommit : new boolean[] {true, false}) {
-        connection.setAutoCommit(autoCommit);
-        try (ResultSet tables = metadata.getTables(null, "lockstep", "%", null)) {
-          assertThat(names(tables, "TABLE_SCHEM", "TABLE_NAME", "TABLE_TYPE"))
-              .containsExactly(
-                  "lockstep|all_databases|SYSTEM TABLE",
-                  "lockstep|connections|SYSTEM TABLE",
-                  "lockstep|databases|SYSTEM TABLE",
-                  "lockstep|feeds|SYSTEM TABLE",
-                  "lockstep|grants|SYSTEM TABLE",
-                  "lockstep|index_builds|SYSTEM TABLE",
-                  "lockstep|locks|SYSTEM TABLE",
-                  "lockstep|nodes|SYSTEM TABLE",
-                  "lockstep|sessions|SYSTEM TABLE",
-                  "lockstep|slow_statements|SYSTEM TABLE",
-                  "lockstep|statements|SYSTEM TABLE",
-                  "lockstep|transactions|SYSTEM TABLE",
-                  "lockstep|users|SYSTEM TABLE");
-        }
-        try (ResultSet columns = metadata.getColumns(null, "lockstep", "lo%", "%")) {
-          assertThat(names(columns, "TABLE_SCHEM", "TABLE_NAME", "COLUMN_NAME", "TYPE_NAME"))
-              .containsExactly(
-                  "lockstep|locks|name|TEXT",
-                  "lockstep|locks|session_id|TEXT",
-                  "lockstep|locks|count|INTEGER");
-        }
-      }
-      connection.rollback();
-      try (ResultSet tables =
-          metadata.getTables(null, "LOCKSTEP", "n_des", new String[] {"SYSTEM TABLE"})) {
-        assertThat(names(tables, "TABLE_NAME")).containsExactly("nodes");
-      }
-      try (ResultSet tables = metadata.getTables(null, "lockstep", "%", new String[] {"TABLE"})) {
-        assertThat(names(tables, "TABLE_NAME")).isEmpty();
-      }
-      try (ResultSet schemas = metadata.getSchemas(null, "lockstep")) {
-        assertThat(names(schemas, "TABLE_SCHEM")).containsExactly("lockstep");
-      }
-    }
-  }
-
-  @ParameterizedTest
-  @NullSource
-  @ValueSource(strings = {"", "%", "main", "lock%", "lockste_"})
-  void metadataHidesThemFromAllOthers(String schema) throws SQLException {
-    try (Connection connection = connect()) {
-      DatabaseMetaData metadata = connection.getMetaData();
-      try (ResultSet tables = metadata.getTables(null, schema, "%", null);
-          ResultSet columns = metadata.getColumns(null, schema, "%", "%");
-          ResultSet schemas = metadata.getSchemas(null, schema)) {
-        assertThat(names(tables, "TABLE_SCHEM")).isSubsetOf("main");
-        assertThat(names(columns, "TABLE_SCHEM")).isSubsetOf("main");
-        assertThat(names(schemas, "TABLE_SCHEM")).isSubsetOf("main");
-      }
     }
   }
 

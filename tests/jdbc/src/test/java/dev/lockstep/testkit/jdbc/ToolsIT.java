@@ -41,7 +41,7 @@ final class ToolsIT {
 
   @BeforeAll
   static void startNodes() throws Exception {
-    nodes = LocalCluster.startInSqliteMode(directory, 3);
+    nodes = LocalCluster.start(directory, 3);
     nodes.awaitLeader(Duration.ofSeconds(60));
     try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
         Statement statement = connection.createStatement()) {
@@ -74,11 +74,11 @@ final class ToolsIT {
             "!dbinfo");
     assertThat(shown)
         .contains(
-            "'main','PlaylistTrack','TABLE'",
-            "'main','Album','Title','12','VARCHAR','160'",
-            "'main','PlaylistTrack','TrackId','2','PK_PlaylistTrack'",
-            "'PK_MediaType'",
-            "'TrackAlbum','3','1','AlbumId','A'",
+            "'public','playlisttrack','TABLE'",
+            "'public','album','title','12','varchar','160'",
+            "'public','playlisttrack','trackid','2','playlisttrack_pkey'",
+            "'mediatype_pkey'",
+            "'trackalbum','3','1','albumid','A'",
             "'row Jazz'\n'row Rock'",
             "Error: no such table: nowhere (at \"nowhere\", line 1, column 15, offset 14)"
                 + " (state=42P01,code=1)",
@@ -108,7 +108,7 @@ final class ToolsIT {
       Console console = new Console(server.getPort());
       console.logIn(nodes.jdbcUrl());
       assertThat(console.get("tables.do"))
-          .contains("PlaylistTrack", "UnitPrice", "SQLite 3.", "TrackMediaType");
+          .contains("playlisttrack", "unitprice", "PostgreSQL 15", "trackmediatype");
       assertThat(console.query("SELECT 'row ' || Name FROM Genre ORDER BY 1"))
           .contains("row Jazz", "row Rock", "2 rows");
       assertThat(console.query("SELECT * FROM nowhere"))
