@@ -71,6 +71,25 @@ final class InterruptedMigrationIT {
     }
   }
 
+  @Test
+  void migratingNeedsTheRightToChangeTheSchema() throws Exception {
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 1, node -> node.withFormatMax(formatMax.get()))) {
+      OF_0_5_0.replaceDataOfFirstNode(cluster, directory);
+      OldDatabase database = new OldDatabase(OF_0_5_0, cluster.jdbcUrl());
+      run(
+          database,
+          "CREATE USER root SUPERUSER PASSWORD 'of root'; CREATE USER clerk PASSWORD 'of clerk';"
+              + " GRANT ALL ON daily, sale TO clerk");
+
+      try (Connection clerk =
+          database.connect("dialect=postgresql15&user=clerk&password=of%20clerk")) {
+        assertThatThrownBy(() -> Check.run(clerk, "ALTER VIEW daily MIGRATE"))
+            .hasFieldOrPropertyWithValue("SQLState", "42501");
+      }
+    }
+  }
+
   private static void assertThatOldDefinitionsAreGuarded(OldDatabase database) throws SQLException {
     assertThatThrownBy(() -> run(database, WIDEN)).hasFieldOrPropertyWithValue("SQLState", "2BP01");
     try (Connection connection = database.connect()) {
