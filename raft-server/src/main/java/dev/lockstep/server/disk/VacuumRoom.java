@@ -23,25 +23,13 @@ public final class VacuumRoom {
     return state.getTotalSpace() == temporary.getTotalSpace() ? room / 2 : room;
   }
 
-  /**
-   * Returns what a node's status says. A node of 0.4.0 reports only its data disk, which is then
-   * taken to hold the temporary file too.
-   */
+  /** Returns what a node's status says. */
   public static long reportedIn(Map<String, String> status) {
-    return status.containsKey(KEY)
-        ? number(status, KEY)
-        : room(number(status, "disk.freeBytes"), number(status, "disk.totalBytes")) / 2;
-  }
-
-  private static long number(Map<String, String> status, String key) {
-    return Long.parseLong(status.getOrDefault(key, "0"));
+    return Long.parseLong(status.getOrDefault(KEY, "0"));
   }
 
   private static long roomIn(File directory) {
-    return room(directory.getUsableSpace(), directory.getTotalSpace());
-  }
-
-  private static long room(long freeBytes, long totalBytes) {
-    return Math.max(0, freeBytes - DiskSpace.reserveOf(totalBytes));
+    long reserve = DiskSpace.reserveOf(directory.getTotalSpace());
+    return Math.max(0, directory.getUsableSpace() - reserve);
   }
 }

@@ -45,14 +45,4 @@ final class VacuumCheckTest {
     assertThat(refusal.sqlState()).isEqualTo("53100");
     assertThat(refusal.message()).contains("holds 100 MiB, but n2 has room to compact only 99 MiB");
   }
-
-  @Test
-  void olderMemberNeedsTwiceTheSizeBeyondItsReserve() {
-    assertThat(refusal(older(250))).isNull();
-    assertThat(refusal(older(249)).sqlState()).isEqualTo("53100");
-  }
-
-  private static Map<String, String> older(long freeMib) {
-    return Map.of("node", "n2", "disk.totalBytes", mib(1_000), "disk.freeBytes", mib(freeMib));
-  }
 }
