@@ -126,9 +126,11 @@ final class NewDatabaseIT {
     killAll();
 
     assertGuards(inNewestFormat(start(config)), "serializable", "utc");
+    assertThat(succeed("doctor", address())).contains("refuses a plain URL");
     execute(
         "ALTER DATABASE SET timestamps = local",
         "ALTER DATABASE RESET default_transaction_isolation");
+    assertThat(succeed("doctor", address())).doesNotContain("refuses a plain URL");
     String confirmed = backUp("confirmed.db");
 
     succeed("restore", old, "--into", address() + "/shop", "--set-back");

@@ -139,16 +139,15 @@ public final class DoctorCommand implements Callable<Integer> {
       findings.bad("login", e.getMessage(), "the nodes were not asked");
       return;
     }
-    Topology topology;
+    DatabaseLocator.Located found;
     try {
-      DatabaseLocator.Located found =
-          DatabaseLocator.locate(opened, first, database.chosen(), timeoutMillis);
-      opened = found.login();
-      topology = found.welcome().topology();
+      found = DatabaseLocator.locate(opened, first, database.chosen(), timeoutMillis);
     } catch (IOException e) {
       findings.bad("node", address + " does not answer: " + e.getMessage(), "is it running there?");
       return;
     }
+    opened = found.login();
+    Topology topology = found.welcome().topology();
     ClusterReport report =
         ClusterReport.collect(ClusterReport.Asker.once(opened, timeoutMillis), topology.members());
     new ClusterCheck(findings).run(report);
@@ -160,6 +159,18 @@ public final class DoctorCommand implements Callable<Integer> {
       }
     }
     examinePorts(findings, silent);
+    examineUpgrade(found.status(), findings);
+  }
+
+  /** Reports what an upgraded database has kept from its earlier version. */
+  private void examineUpgrade(Map<String, String> status, Findings findings) {
+    if ("standard".equals(status.get("setting.sqlMode"))
+        && "utc".equals(status.get("setting.timestamps"))) {
+      findings.warning(
+          "timestamps",
+          "the database may hold timestamps in UTC, and refuses a plain URL in other time zones",
+          "convert them, and set timestamps = local; see \"Convert timestamps\" in UPGRADING.md");
+    }
     for (String conversion : conversions) {
       findings.warning(
           "column", "an old column keeps its old meaning until you convert it", conversion);
