@@ -26,10 +26,8 @@ import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.trigger.RowEvents;
 import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.text.RandomNames;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -564,11 +562,11 @@ public final class StatementRunner {
   private List<Column> columns(PreparedStatement statement, String sql) throws SQLException {
     List<Column> columns = knownColumns.get(sql);
     if (columns == null) {
-      columns = ResultColumns.of(statement).stream().map(StatementRunner::columnOf).toList();
+      columns = columnsOf(ResultColumns.of(statement));
       if (columns.stream().anyMatch(column -> RandomNames.mayBeIn(column.label()))) {
         // Not cached, because the labels depend on the format.
         return schema.hasAgreedOn(FirstFormat.NUMBERED_COLUMNS)
-            ? withFixedLabels(columns, sql, statement.getConnection())
+            ? columnsOf(ResultColumns.withFixedLabels(statement, sql))
             : columns;
       }
       knownColumns.put(sql, columns);
@@ -576,20 +574,9 @@ public final class StatementRunner {
     return columns;
   }
 
-  private static List<Column> withFixedLabels(List<Column> columns, String sql, Connection on)
-      throws SQLException {
-    List<Column> fixed = new ArrayList<>();
-    for (Column column : columns) {
-      String label = column.label();
-      if (RandomNames.areIn(label, sql, on)) {
-        label = label.substring(0, label.lastIndexOf(':') + 1) + fixed.size();
-      }
-      fixed.add(new Column(label, column.table(), column.declaredType()));
-    }
-    return fixed;
-  }
-
-  private static Column columnOf(ColumnInfo info) {
-    return new Column(info.label(), info.table(), info.declaredType());
+  private static List<Column> columnsOf(List<ColumnInfo> infos) {
+    return infos.stream()
+        .map(info -> new Column(info.label(), info.table(), info.declaredType()))
+        .toList();
   }
 }

@@ -466,7 +466,9 @@ public final class SqliteCompiler {
       // DDL returns no rows, so ignore its result columns. SQLite reports such columns for some
       // ALTER TABLE statements, which run checks internally.
       List<ColumnInfo> columns =
-          shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
+          shape.kind() == StatementKind.DDL
+              ? List.of()
+              : ResultColumns.withFixedLabels(statement, shape.sql());
       return new StatementBuilder(shape.sql(), shape.kind())
           .writes(writes)
           .parameterCount(statement.getParameterMetaData().getParameterCount())

@@ -92,7 +92,8 @@ public final class SchemaQuery extends TreeWalker<RuntimeException> {
   private static boolean compilesLike(AnalyzedStatement original, String sql, Connection database)
       throws SQLException {
     try (PreparedStatement compiled = database.prepareStatement(sql)) {
-      return labels(ResultColumns.of(compiled)).equals(labels(original.columns()));
+      return labels(ResultColumns.withFixedLabels(compiled, sql))
+          .equals(labels(original.columns()));
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
         return false;

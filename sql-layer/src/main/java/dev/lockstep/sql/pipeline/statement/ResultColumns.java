@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline.statement;
 
 import dev.lockstep.sql.runtime.feed.Feed;
+import dev.lockstep.sql.syntax.text.RandomNames;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,6 +29,24 @@ public final class ResultColumns {
           }
           return columns;
         });
+  }
+
+  /**
+   * Like {@link #of}, but a column whose label has one of SQLite's {@link RandomNames} gets its
+   * position in place of the number. So every compilation gives the same labels.
+   */
+  public static List<ColumnInfo> withFixedLabels(PreparedStatement statement, String sql)
+      throws SQLException {
+    List<ColumnInfo> columns = of(statement);
+    for (int i = 0; i < columns.size(); i++) {
+      ColumnInfo column = columns.get(i);
+      String label = column.label();
+      if (RandomNames.mayBeIn(label) && RandomNames.areIn(label, sql, statement.getConnection())) {
+        String fixed = label.substring(0, label.lastIndexOf(':') + 1) + i;
+        columns.set(i, new ColumnInfo(fixed, column.table(), column.declaredType()));
+      }
+    }
+    return columns;
   }
 
   /**

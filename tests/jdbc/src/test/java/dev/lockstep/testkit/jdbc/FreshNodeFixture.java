@@ -20,6 +20,10 @@ abstract class FreshNodeFixture {
     sql = SqlSession.open(cluster.jdbcUrl());
   }
 
+  final SqlSession anotherSession() throws SQLException {
+    return SqlSession.open(cluster.jdbcUrl());
+  }
+
   /** Switches the database to PostgreSQL's kind, which needs a new connection. */
   final void switchToStandardMode() throws SQLException {
     sql.run("ALTER DATABASE SET sql_mode = standard");

@@ -66,6 +66,20 @@ final class InventedValuesIT extends FreshNodeFixture {
   }
 
   @Test
+  void randomLabelIsNoConflictAfterUnrelatedDefinitions() throws SQLException {
+    sql.connection().setAutoCommit(false);
+    sql.query("SELECT * FROM (" + SIX_IDS + ")");
+    try (SqlSession other = anotherSession()) {
+      other.run("CREATE TABLE unrelated (id)");
+    }
+    sql.run("UPDATE t SET id = 2");
+
+    sql.connection().commit();
+
+    assertThat(sql.query("SELECT id FROM t")).isEqualTo("2");
+  }
+
+  @Test
   void cursorNumberOfASearchIsNotStored() throws SQLException {
     String marked = "highlight(post, 0, '<', '>')";
     sql.assertRefused("UPDATE post SET a = post", "0AL01", "differs between nodes");
