@@ -2,7 +2,6 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
@@ -24,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,26 +66,25 @@ final class ReadsBesideWritesIT {
 
   @TempDir static Path directory;
   private static LocalCluster cluster;
-  private static String leader;
-  private static String follower;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final CompletableFuture<Void> stalled = new CompletableFuture<>();
   private final CompletableFuture<Void> applyAgain = new CompletableFuture<>();
+  private String leader;
+  private String follower;
   private Connection writer;
   private Connection reader;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(directory, 3);
-    leader = cluster.awaitLeader(PATIENCE);
-    follower = cluster.running().stream().filter(id -> !id.equals(leader)).findAny().orElseThrow();
-    await().atMost(PATIENCE).until(ReadsBesideWritesIT::hasAgreedOnFormat);
+    // A stalled follower that wins an election would answer no write.
+    cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(10_000));
   }
 
-  private static boolean hasAgreedOnFormat() {
-    var values = cluster.status(leader).values();
-    return values.get("format").equals(values.get("format.agreed"));
+  @BeforeEach
+  void findRoles() throws Exception {
+    leader = cluster.awaitLeader(PATIENCE);
+    follower = cluster.running().stream().filter(id -> !id.equals(leader)).findAny().orElseThrow();
   }
 
   @AfterAll
@@ -104,6 +103,7 @@ final class ReadsBesideWritesIT {
   /** From now on the node stops applying at the first write, until {@link #applyAgain}. */
   private void stall(String node) throws SQLException {
     writer = DriverManager.getConnection(cluster.jdbcUrl(leader));
+    writer.setNetworkTimeout(threads, (int) PATIENCE.toMillis());
     write(SCHEMA);
     String properties = node.equals(leader) ? "" : "&targetServerType=any&readOnly=true";
     reader =
