@@ -111,7 +111,7 @@ final class BoundValuesIT {
   @Test
   void escapeFunctionAddsBoundNanoseconds() throws SQLException {
     String sql = "SELECT {fn TIMESTAMPADD(SQL_TSI_FRAC_SECOND, ?, t)} FROM item";
-    assertThat(answer(lockstep, sql, 1_500_000_000)).isEqualTo("2026-01-31 00:00:01.500");
+    assertThat(answer(lockstep, sql, 1_500_000_000)).isEqualTo("2026-01-31 00:00:01.5");
     assertThat(answer(lockstep, sql, 5)).isEqualTo("2026-01-31 00:00:00");
   }
 
