@@ -104,7 +104,7 @@ final class LongTextPropertyTest {
   @Property(tries = TRIES)
   void escapesOfJdbc(@ForAll("statements") RepeatedText text) throws Exception {
     Object moments = CLASSES.call("jdbc.value.MomentFormat", "text", ZoneOffset.UTC);
-    Object context = CLASSES.make("jdbc.text.Escapes$Context", moments, "shop", "ann");
+    Object context = CLASSES.make("jdbc.text.Escapes$Context", true, moments, "shop", "ann");
     check(text, sql -> CLASSES.call("jdbc.text.Escapes", "replacedIn", sql, context));
   }
 
