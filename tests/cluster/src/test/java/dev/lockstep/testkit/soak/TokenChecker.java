@@ -40,7 +40,7 @@ final class TokenChecker implements Recovery.Witness {
         case UNKNOWN -> AT_MOST_ONCE;
         case "08001", "08003", "08006" -> NEVER;
         case "25L01", "25P03", "25P04", "40001", "40P01" -> NEVER;
-        case "53000", "53100", "55P03", "57014", "57P01" -> NEVER;
+        case "53000", "53100", "55P03", "57014", "57P01", "57P03" -> NEVER;
         default -> null;
       };
     }
