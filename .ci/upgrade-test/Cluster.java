@@ -228,6 +228,11 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Runs a statement with the new program's shell. */
+  /** Returns what {@code lockstep status} prints about the cluster, on one line. */
+  String report() throws Exception {
+    return command("status", address(NODES.get(0))).output().replaceAll("\\s+", " ");
+  }
+
   Result sql(String url, String sql) throws Exception {
     return command("sql", url, "-c", sql);
   }

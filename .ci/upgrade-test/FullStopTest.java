@@ -63,9 +63,13 @@ public final class FullStopTest {
     cluster.start("n2", newHome);
     cluster.makeLeader("n1");
     Cluster.Result refused = cluster.sql(cluster.url() + "?loginTimeout=5s", "SELECT 1");
-    if (refused.exitCode() == 0 || !refused.output().matches("(?s).*serves from format.*n3.*")) {
+    if (refused.exitCode() == 0 || !refused.output().contains("serves from format")) {
       throw new AssertionError("two of three nodes have answered: " + refused.output());
     }
+    // The refusal may be a follower's, which refers to the status for the member's name.
+    Await.until(
+        "the status to name n3",
+        () -> cluster.report().matches("(?s).*No SQL is served in format[^.]*n3 does not.*"));
     Progress.print("two new nodes serve nothing: " + refused.output());
     cluster.start("n3", newHome);
     Await.until("the new data format", cluster::hasNewFormat);
