@@ -227,12 +227,12 @@ final class Cluster implements AutoCloseable {
     return status.containsKey("format") && status.get("format").equals(status.get("format.agreed"));
   }
 
-  /** Runs a statement with the new program's shell. */
   /** Returns what {@code lockstep status} prints about the cluster, on one line. */
   String report() throws Exception {
     return command("status", address(NODES.get(0))).output().replaceAll("\\s+", " ");
   }
 
+  /** Runs a statement with the new program's shell. */
   Result sql(String url, String sql) throws Exception {
     return command("sql", url, "-c", sql);
   }
