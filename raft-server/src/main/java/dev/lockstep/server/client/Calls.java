@@ -469,28 +469,34 @@ final class Calls {
   }
 
   /**
-   * Proposes an autocommit write once its rows are free. Replicas know no locks, so a write with
-   * SKIP LOCKED or NOWAIT that may meet one runs as a transaction, whose steps name their rows.
+   * Proposes an autocommit write once its rows are free. Replicas know no locks, so a write that
+   * could pick a locked row there runs as a transaction, whose steps name their rows.
    */
   private void write(Request request, Execute execute, Plan plan, boolean mayBlock)
       throws RefusedException {
-    if (!execute.waitsForRows() || !plan.avoidsRowWaits()) {
-      rowWaits.lock(request, execute, plan, foreignKeys, mayBlock);
-    } else if (!rowWaits.tryLock(request, execute, plan, foreignKeys, mayBlock)) {
-      if (tryAsTransaction(request, execute)) {
+    if (!rowWaits.lock(request, execute, plan, foreignKeys, mayBlock)) {
+      Runnable end = rowWaits.beginTransaction(request);
+      if (tryAsTransaction(request, execute, plan)) {
         return;
       }
+      end.run();
       ModeAnswers.attach(request, plan);
-      rowWaits.lock(request, execute, plan, foreignKeys, mayBlock);
+      rowWaits.lockOrBypass(request, execute, plan, foreignKeys);
     }
     writes.execute(request, execute, plan, traits, foreignKeys, mayBlock);
   }
 
   /** Returns false if a transaction cannot lock the write's rows. Nothing is changed then. */
-  private boolean tryAsTransaction(Request request, Execute execute) throws RefusedException {
+  private boolean tryAsTransaction(Request request, Execute execute, Plan plan)
+      throws RefusedException {
     try {
-      transactions.runAsSteps(
-          request, execute, TransactionParameters.DEFAULT.readCommitted(0, 0), foreignKeys);
+      TransactionParameters options =
+          TransactionParameters.DEFAULT.readCommitted(0, 0).certifyingQueries(false);
+      if (plan.statements().size() == 1 && plan.rowLock() == null) {
+        transactions.runAsOneStep(request, execute, options, foreignKeys);
+      } else {
+        transactions.runAsSteps(request, execute, options, foreignKeys);
+      }
       return true;
     } catch (RefusedException e) {
       String state = e.failure().sqlState();

@@ -2,6 +2,7 @@ package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockRequest.Conflict;
 import dev.lockstep.server.lock.LockRequest.Outcome;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,8 +10,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -192,6 +191,11 @@ public final class LockManager {
     return rows.stream().anyMatch(row -> isTaken(owner, row));
   }
 
+  /** Whether a transaction at READ COMMITTED has locked a stored row against one of these locks. */
+  public synchronized boolean hasLockedRow(List<Lock> locks) {
+    return locks.stream().anyMatch(table::hasLockedRow);
+  }
+
   private boolean isTaken(LockOwner owner, Lock row) {
     return table.conflict(owner, row, other -> other.role != LockOwner.Role.AUTOCOMMIT) != null;
   }
@@ -221,43 +225,10 @@ public final class LockManager {
   }
 
   /**
-   * Records that an autocommit write goes ahead beside the holders of rows that it could change,
-   * because it is expected to pick other rows. If it may have {@linkplain #strayed strayed}, they
-   * must learn that before they commit.
-   *
-   * @return null, or the end of a sealed commit that must come first; call again then
-   */
-  public synchronized CompletableFuture<?> skirt(LockOwner write, List<Lock> changes) {
-    Set<LockOwner> holders = write.closed ? Set.of() : table.holdersOf(changes);
-    for (LockOwner holder : holders) {
-      if (holder.sealed) {
-        return holder.unsealed;
-      }
-    }
-    write.skirting.addAll(holders);
-    holders.forEach(holder -> holder.skirting.add(write));
-    return null;
-  }
-
-  /** Breaks the locks that a write has {@linkplain #skirt skirted}. Call before it is closed. */
-  public synchronized void strayed(LockOwner write) {
-    write.skirting.forEach(holder -> holder.broken = true);
-  }
-
-  /** Returns the end of the writes that {@linkplain #skirt skirt} the owner's rows. */
-  public synchronized CompletableFuture<?> endOfSkirting(LockOwner owner) {
-    return CompletableFuture.allOf(
-        owner.skirting.stream().map(write -> write.ended).toArray(CompletableFuture<?>[]::new));
-  }
-
-  /**
    * Lets the owner's commit rely on its row locks, and returns false if they are broken. The owner
    * must not wait for a lock until it is closed or {@linkplain #unseal unsealed}.
    */
   public synchronized boolean seal(LockOwner owner) {
-    if (!owner.sealed && !owner.broken && !owner.closed) {
-      owner.unsealed = new CompletableFuture<>();
-    }
     owner.sealed = !owner.broken;
     return owner.sealed;
   }
@@ -265,7 +236,6 @@ public final class LockManager {
   /** Takes {@link #seal} back, because the commit is not in the log after all. */
   public synchronized void unseal(LockOwner owner) {
     owner.sealed = false;
-    owner.unsealed.complete(null);
     changed.add(owner);
     settle();
   }
@@ -331,6 +301,15 @@ public final class LockManager {
   }
 
   /**
+   * Returns the stored rows of a table that other transactions at READ COMMITTED have changed.
+   * Transactions that begin after a statement's first call do not count, so that its waits end.
+   */
+  public synchronized List<KeyRange> changedByOthers(LockOwner owner, String tableName) {
+    owner.youngestAwaited = Math.min(owner.youngestAwaited, table.youngestOwner());
+    return table.changedByOthers(owner, tableName);
+  }
+
+  /**
    * Marks the owner as idle, and withdraws its waiting request. The owner's locks may be revoked
    * until it is {@linkplain LockOwner#setBusy busy} again.
    *
@@ -341,6 +320,7 @@ public final class LockManager {
       releaseUnusedRows(owner);
     }
     owner.unused.clear();
+    owner.youngestAwaited = Long.MAX_VALUE;
     owner.setIdle(nanoTime.getAsLong(), patient);
     if (waiting > 0 || owner.hasReserved) {
       synchronized (this) {
@@ -381,10 +361,6 @@ public final class LockManager {
    */
   public synchronized void close(LockOwner owner) {
     owner.closed = true;
-    owner.skirting.forEach(other -> other.skirting.remove(owner));
-    owner.skirting.clear();
-    owner.unsealed.complete(null);
-    owner.ended.complete(null);
     owner.unused.clear();
     leaveQueue(owner, Outcome.WITHDRAWN);
     release(owner, mode -> true);

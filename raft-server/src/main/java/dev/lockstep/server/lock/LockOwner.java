@@ -2,7 +2,6 @@ package dev.lockstep.server.lock;
 
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
@@ -44,14 +43,8 @@ public final class LockOwner {
    */
   volatile boolean hasUnusedRows;
 
-  /** Completes when the latest seal ends. */
-  CompletableFuture<Void> unsealed = CompletableFuture.completedFuture(null);
-
-  /** Completes when the owner is closed. */
-  final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-  /** The transactions that this write {@linkplain LockManager#skirt skirts}, or the reverse. */
-  final Set<LockOwner> skirting = new HashSet<>(0);
+  /** See {@link LockManager#changedByOthers}. Used by the owner's thread. */
+  long youngestAwaited = Long.MAX_VALUE;
 
   final Set<Lock> locks = new HashSet<>();
 

@@ -2,12 +2,12 @@ package dev.lockstep.server.lock;
 
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest.Conflict;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RangeIndex;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +43,8 @@ final class LockTable {
   /** The number of locks with the role {@link Role#BYPASS}. */
   private int bypasses;
 
+  private long youngestOwner;
+
   LockTable() {
     for (LockMode mode : MODES) {
       ranges.put(mode, new HashMap<>());
@@ -64,6 +66,7 @@ final class LockTable {
     Held held = new Held(owner, lock);
     if (isOfReadCommitted(owner, lock)) {
       rowLocks.add(held);
+      youngestOwner = Math.max(youngestOwner, owner.id());
       bypasses += owner.role == Role.BYPASS ? 1 : 0;
       if (bypasses > 0) {
         breakOverlapping(held);
@@ -97,20 +100,22 @@ final class LockTable {
     }
   }
 
-  /** Returns the transactions at READ COMMITTED whose stored rows meet one of these locks. */
-  Set<LockOwner> holdersOf(List<Lock> locks) {
-    Set<LockOwner> holders = new HashSet<>();
-    for (Lock lock : locks) {
-      rowLocks.find(
-          lock,
-          held -> {
-            if (held.owner.role == Role.READ_COMMITTED && !held.lock.isNewKey()) {
-              holders.add(held.owner);
-            }
-            return false;
-          });
-    }
-    return holders;
+  boolean hasLockedRow(Lock lock) {
+    return rowLocks.find(lock, held -> held.owner.role == Role.READ_COMMITTED && !held.lock.isNewKey())
+        != null;
+  }
+
+  long youngestOwner() {
+    return youngestOwner;
+  }
+
+  List<KeyRange> changedByOthers(LockOwner owner, String table) {
+    return rowLocks
+        .ofTransactions(table)
+        .filter(held -> held.lock.mode() == LockMode.CHANGED_ROW)
+        .filter(held -> held.owner != owner && held.owner.id() <= owner.youngestAwaited)
+        .map(held -> held.lock.range())
+        .toList();
   }
 
   /** A new key keeps only the same key out, and certification finds that among many. */

@@ -20,7 +20,12 @@ import java.util.function.Supplier;
  * carries its answer. So it is applied once, and a retry gets that answer from the session.
  */
 record AutocommitSteps(
-    ServedDatabase database, Outcomes outcomes, StepwiseCalls calls, CommitRequests commits) {
+    ServedDatabase database, Outcomes outcomes, Runner runner, CommitRequests commits) {
+
+  /** Runs the request's statements, and returns an {@link Executed} or a {@link Failure}. */
+  interface Runner {
+    ServerMessage run(Request request, Execute execute, OpenTransaction transaction);
+  }
 
   /** The number of such a transaction, which the client never learns. */
   static final long NUMBER = Long.MAX_VALUE;
@@ -70,7 +75,7 @@ record AutocommitSteps(
   private Failure attempt(Request request, Execute execute, OpenTransaction transaction) {
     boolean isProposed = false;
     try {
-      ServerMessage answer = calls.run(request, execute, transaction);
+      ServerMessage answer = runner.run(request, execute, transaction);
       if (!(answer instanceof Executed executed)) {
         return (Failure) answer;
       } else if (transaction.active().hasWritten()) {

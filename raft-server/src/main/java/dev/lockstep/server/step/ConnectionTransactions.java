@@ -196,8 +196,25 @@ public final class ConnectionTransactions {
   public void runAsSteps(
       Request request, Execute execute, TransactionParameters options, boolean foreignKeys)
       throws RefusedException {
+    runAsTransaction(request, execute, calls::run, options, foreignKeys);
+  }
+
+  /** Like {@link #runAsSteps}, but as a single step, which a large batch needs to be quick. */
+  public void runAsOneStep(
+      Request request, Execute execute, TransactionParameters options, boolean foreignKeys)
+      throws RefusedException {
+    runAsTransaction(request, execute, calls::runWhole, options, foreignKeys);
+  }
+
+  private void runAsTransaction(
+      Request request,
+      Execute execute,
+      AutocommitSteps.Runner runner,
+      TransactionParameters options,
+      boolean foreignKeys)
+      throws RefusedException {
     releaseLog();
-    new AutocommitSteps(database, outcomes, calls, commits)
+    new AutocommitSteps(database, outcomes, runner, commits)
         .run(
             request,
             execute,

@@ -142,6 +142,23 @@ final class RoutineSteps implements StepClient {
     }
   }
 
+  /** Runs the request as one step, and returns its answer or its failure. */
+  ServerMessage runWhole() {
+    Execute own =
+        executeOf(
+            execute.expectation(),
+            execute.keys(),
+            execute.maxRows(),
+            execute.calls(),
+            execute.settings());
+    ServerMessage answer = answerOf(own, steps);
+    if (!(answer instanceof Executed executed)) {
+      return answer;
+    }
+    results.addAll(completed(executed).results());
+    return answer();
+  }
+
   private static StatementResult joined(List<StatementResult> batch) {
     if (batch.size() == 1) {
       return batch.get(0);
@@ -223,8 +240,15 @@ final class RoutineSteps implements StepClient {
   }
 
   private Executed send(Step step, boolean isAnswer) throws StatementException {
-    Execute own = executeOf(step, isAnswer);
-    StepRequests runner = step.context().asDefiner() ? stepsOfDefiner : steps;
+    ServerMessage answer =
+        answerOf(executeOf(step, isAnswer), step.context().asDefiner() ? stepsOfDefiner : steps);
+    if (!(answer instanceof Executed executed)) {
+      throw errorOf((Failure) answer);
+    }
+    return completed(executed);
+  }
+
+  private ServerMessage answerOf(Execute own, StepRequests runner) {
     ServerMessage answer;
     transaction.lastPlan = null;
     transaction.isInCall = true;
@@ -240,12 +264,12 @@ final class RoutineSteps implements StepClient {
       request.decorateAnswer(UnaryOperator.identity());
     }
     if (answer instanceof Stepped stepped) {
+      return stepped.failure() == null ? stepped.executed() : stepped.failure();
+    }
+    return answer;
+  }
 
-      answer = stepped.failure() == null ? stepped.executed() : stepped.failure();
-    }
-    if (!(answer instanceof Executed executed)) {
-      throw errorOf((Failure) answer);
-    }
+  private Executed completed(Executed executed) {
     Plan plan = transaction.lastPlan;
     Executed completed = plan == null ? executed : ModeAnswers.completed(executed, plan);
     int start = Notice.startIn(completed.warning());
@@ -281,27 +305,41 @@ final class RoutineSteps implements StepClient {
               + Limits.SQL_BYTES_MAX
               + " bytes");
     }
+    return executeOf(
+        isAnswer && execute.expectation() == Expectation.COUNT
+            ? Expectation.COUNT
+            : Expectation.ANY,
+        isAnswer ? execute.keys() : GeneratedKeys.NONE,
+        isAnswer ? execute.maxRows() : 0,
+        List.of(new StatementCall(step.sql(), List.<Object[]>of(values), types)),
+        settingsOf(step.context()));
+  }
+
+  private Execute executeOf(
+      Expectation expectation,
+      GeneratedKeys keys,
+      long maxRows,
+      List<StatementCall> calls,
+      SessionSettings settings) {
     return new Execute(
         execute.session(),
         0,
         transaction.number(),
         null,
         false,
-        isAnswer && execute.expectation() == Expectation.COUNT
-            ? Expectation.COUNT
-            : Expectation.ANY,
-        isAnswer ? execute.keys() : GeneratedKeys.NONE,
+        expectation,
+        keys,
         execute.fetchSize(),
-        isAnswer ? execute.maxRows() : 0,
+        maxRows,
         execute.timeoutMillis(),
         execute.consistency(),
         execute.appliedIndexMin(),
         execute.maxStalenessMillis(),
         RowsSeen.NONE,
-        List.of(new StatementCall(step.sql(), List.<Object[]>of(values), types)),
+        calls,
         /* fitsAnswer= */ true,
         execute.waitsForRows(),
-        settingsOf(step.context()));
+        settings);
   }
 
   private SessionSettings settingsOf(Context context) throws StatementException {

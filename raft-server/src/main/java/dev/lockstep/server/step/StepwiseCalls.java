@@ -69,6 +69,11 @@ public final class StepwiseCalls {
     return client(request, execute, transaction).runAll(true);
   }
 
+  /** Like {@link #run}, for a request that needs no more than one step. */
+  ServerMessage runWhole(Request request, Execute execute, OpenTransaction transaction) {
+    return client(request, execute, transaction).runWhole();
+  }
+
   private RoutineSteps client(Request request, Execute execute, OpenTransaction transaction) {
     return client(request, execute, transaction, new CallNumbers(List.of()));
   }

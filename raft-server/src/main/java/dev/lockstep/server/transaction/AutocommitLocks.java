@@ -1,6 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockManager;
@@ -8,8 +10,8 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest;
-import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.facts.rows.RangeIndex;
+import dev.lockstep.sql.facts.rows.StatementRanges;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,23 +24,42 @@ import java.util.function.Supplier;
  * it. If a transaction already has one, a {@link DryRun} shows which rows the write really needs.
  * If those are taken, it lets go of the footprint, waits for them, and begins anew.
  *
- * <p>The dry run holds only if no entry before the write changes what it reads. Otherwise a
- * subquery or routine may pick another row, so the write breaks the locks in its footprint.
+ * <p>Replicas run the write's text later, on newer data, and know no locks. So the write goes ahead
+ * beside a locked row only if nothing but that row's values can make it pick the row. Any other
+ * write runs as a transaction, whose commit stores the rows that it has locked.
  *
  * <p>Confined to the thread that runs the write, except for {@link #close}.
  */
 public final class AutocommitLocks implements AutoCloseable {
-  /** What {@link #advance} returns if other work occupies the write connection. */
-  public static final CompletableFuture<?> WRITER_BUSY = CompletableFuture.completedFuture(null);
+  /** What a write does next. */
+  public sealed interface Next {
+    /** It waits for rows, and then asks again. */
+    record Wait(CompletableFuture<?> end) implements Next {}
 
-  private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
+    /** The steps without details. */
+    enum Step implements Next {
+      PROPOSE,
+      /** It waits for the work that occupies the write connection, and then asks again. */
+      AWAIT_WRITER,
+      /** It runs as a transaction. Its locks are closed. */
+      RUN_AS_TRANSACTION
+    }
+  }
 
-  /** A dry run may be slow only because the machine is busy. */
-  private static final int DRY_RUNS_MAX = 3;
+  /** How a write treats the row locks of transactions. */
+  public enum Manner {
+    /** A serializable write: it breaks the locks that it meets. */
+    BYPASS,
+    WAIT,
+    /** A write with SKIP LOCKED or NOWAIT, which only a transaction can honour. */
+    AVOID,
+    /** A write that no transaction can run: it waits for earlier holders, and breaks later locks. */
+    WAIT_THEN_BYPASS
+  }
 
   private final TransactionRegistry registry;
   private final TransactionContext context;
-  private final boolean waitsForRows;
+  private final Manner manner;
   private final Supplier<ExecuteCommand> command;
   private final Supplier<LockingClauses> clauses;
   private final ProposedWrites.Write write;
@@ -46,16 +67,10 @@ public final class AutocommitLocks implements AutoCloseable {
   /** Stands for the rows that the write cannot name, and so may pass. */
   private volatile ProposedWrites.Write bypass;
 
-  /** What a dry run has read, and a log index at or before its state. */
-  private record Premise(List<KeyRange> reads, long index) {}
-
-  /** Null unless the write relies on a dry run to pick no locked row. */
-  private volatile Premise premise;
-
   private volatile boolean isClosed;
   private boolean hadTurn;
-  private int slowDryRuns;
-  private boolean passesRows;
+  private boolean hasAwaitedChanges;
+  private boolean hasAwaitedOwnTransactions;
 
   /**
    * Begins a write. Does not block.
@@ -65,16 +80,17 @@ public final class AutocommitLocks implements AutoCloseable {
    */
   public AutocommitLocks(
       TransactionRegistry registry,
-      boolean waitsForRows,
+      Manner manner,
       Supplier<ExecuteCommand> command,
       Supplier<LockingClauses> clauses) {
     this.registry = registry;
     this.context = registry.context();
-    this.waitsForRows = waitsForRows;
+    this.manner = manner;
     this.command = command;
     this.clauses = clauses;
     this.write =
-        context.proposed.begin(waitsForRows ? Role.AUTOCOMMIT : Role.BYPASS, this::footprint);
+        context.proposed.begin(
+            manner == Manner.BYPASS ? Role.BYPASS : Role.AUTOCOMMIT, this::footprint);
   }
 
   private Footprint footprint() throws SQLException {
@@ -85,15 +101,14 @@ public final class AutocommitLocks implements AutoCloseable {
   }
 
   /**
-   * Takes the locks as far as it can. Returns null if the write may be proposed, and otherwise what
-   * to wait for before the next call. After {@link #WRITER_BUSY}, that is the log. Blocks.
+   * Takes the locks as far as it can. Blocks.
    *
    * @param schemaVersion the version under which the write was analysed
    */
-  public CompletableFuture<?> advance(int schemaVersion, ValueLimit limit)
+  public Next advance(int schemaVersion, ValueLimit limit)
       throws SQLException, TransactionLostException {
-    if (!waitsForRows) {
-      return endOf(write.bypass());
+    if (manner == Manner.BYPASS) {
+      return after(write.bypass());
     }
     LockManager locks = context.locks;
     LockOwner owner = write.owner();
@@ -102,73 +117,98 @@ public final class AutocommitLocks implements AutoCloseable {
       hadTurn = true;
       LockRequest turn = locks.acquireInTurn(owner, write.footprint());
       if (turn != null) {
-        return turn.outcome();
+        return manner == Manner.AVOID ? asTransaction() : new Next.Wait(turn.outcome());
       }
     }
     locks.acquireAtOnce(owner, write.footprint());
     if (!locks.isTaken(owner, write.footprint())) {
-      return null;
+      return Next.Step.PROPOSE;
+    } else if (manner == Manner.AVOID) {
+      return asTransaction();
+    } else if (manner == Manner.WAIT) {
+      return afterDryRun(schemaVersion, limit);
+    } else if (hasAwaitedChanges) {
+      return after(bypass().bypass());
     }
-    if (passesRows) {
-      return endOf(bypass().bypass());
-    }
-    long index = context.replica.appliedIndex();
-    ExecuteCommand built = command.get();
-    StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
-    RowWatch.Needs needs = RowWatch.Needs.UNKNOWN;
-    if (!ranges.hasHiddenEffects()) {
-      LockingClauses.Search locked = clauses.get().search(context.analyzer);
-      DryRun run = DryRun.watched(registry, built, ranges, locked, schemaVersion, limit);
-      if (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
-        // The work that occupies the connection may need these rows.
-        locks.release(owner, mode -> true);
-        return WRITER_BUSY;
-      } else if (run.verdict() == DryRun.Verdict.LONG && ++slowDryRuns < DRY_RUNS_MAX) {
-        return AT_ONCE;
-      }
-      needs =
-          switch (run.verdict()) {
-            case SHORT -> run.needs();
-            case LONG -> predictedNeeds();
-            default -> RowWatch.Needs.UNKNOWN;
-          };
-    }
-    passesRows = !needs.isExact();
-    if (!passesRows && !locks.isTaken(owner, needs.all())) {
-      if (!Subqueries.pickRowsOf(ranges)) {
-        return null;
-      }
-      premise = new Premise(ranges.reads(), index);
-      return locks.skirt(owner, predictedNeeds().kept());
-    }
-    locks.release(owner, mode -> true);
-    LockRequest rows = locks.acquire(owner, needs.all());
-    return rows == null ? AT_ONCE : rows.outcome();
+    hasAwaitedChanges = true;
+    return awaitRows(write.footprint().stream().filter(AutocommitLocks::isChange).toList());
   }
 
-  /**
-   * Locks the whole footprint if it is free, in place of {@link #advance}. Otherwise closes the
-   * locks and returns false. May block to analyse SQL.
-   */
-  public boolean lockOrClose() throws SQLException {
+  private Next afterDryRun(int schemaVersion, ValueLimit limit)
+      throws SQLException, TransactionLostException {
     LockManager locks = context.locks;
     LockOwner owner = write.owner();
-    write.locksItself();
-    boolean isFree = locks.acquireInTurn(owner, write.footprint()) == null;
-    if (isFree) {
-      locks.acquireAtOnce(owner, write.footprint());
-      isFree = !locks.isTaken(owner, write.footprint());
+    ExecuteCommand built = command.get();
+    StepRanges ranges = StepRanges.of(built.statements(), context::rangesOf);
+    if (ranges.hasHiddenEffects()) {
+      // A transaction could not name the rows either.
+      return after(bypass().bypass());
     }
-    if (!isFree) {
-      close();
+    DryRun.Search search = new DryRun.Search(ranges, clauses.get().search(context.analyzer), owner);
+    DryRun run = DryRun.watched(registry, built, search, schemaVersion, limit);
+    if (run.verdict() == DryRun.Verdict.WRITER_BUSY) {
+      // The work that occupies the connection may need these rows.
+      locks.release(owner, mode -> true);
+      return Next.Step.AWAIT_WRITER;
+    } else if (run.verdict() != DryRun.Verdict.SHORT) {
+      return asTransaction();
+    } else if (locks.isTaken(owner, run.needs().all())) {
+      return awaitRows(run.needs().all());
+    } else if (run.needs().isExact() && (holdsOnNewerData(run, ranges) || !mayPickLocked(ranges))) {
+      return Next.Step.PROPOSE;
     }
-    return isFree;
+    // Such transactions would otherwise make each other necessary for ever.
+    CompletableFuture<?> end =
+        hasAwaitedOwnTransactions ? null : context.proposed.endOfOwnTransactions();
+    hasAwaitedOwnTransactions = true;
+    if (end == null) {
+      return asTransaction();
+    }
+    locks.release(owner, mode -> true);
+    return new Next.Wait(end);
   }
 
-  private RowWatch.Needs predictedNeeds() throws SQLException {
-    List<Lock> changes =
-        write.footprint().stream().filter(lock -> lock.mode() == LockMode.CHANGED_ROW).toList();
-    return new RowWatch.Needs(changes, List.of(), false);
+  /** Whether the write would pass over the same locked rows after any change of other rows. */
+  private boolean holdsOnNewerData(DryRun run, StepRanges ranges) {
+    return run.isRepeatable()
+        && run.result() instanceof CommandResult.Executed
+        && clauses.get().isEmpty()
+        && ranges.ranges().stream().allMatch(StatementRanges::picksRowsByOwnValues)
+        && ranges.statements().stream().noneMatch(AutocommitLocks::hasLoop);
+  }
+
+  private static boolean hasLoop(StatementCommand statement) {
+    return statement.isProgram() && RoutineProgram.parse(statement.call().sql()).hasLoop();
+  }
+
+  /** Whether a row is locked that the write could change or make a parent. */
+  private boolean mayPickLocked(StepRanges ranges) throws SQLException {
+    List<Lock> rows =
+        write.footprint().stream()
+            .filter(lock -> isChange(lock) || mayReferTo(ranges, lock.range().table()))
+            .toList();
+    return context.locks.hasLockedRow(rows);
+  }
+
+  private static boolean mayReferTo(StepRanges ranges, String parent) {
+    return ranges.ranges().stream().anyMatch(each -> each.mayReferTo(parent));
+  }
+
+  private static boolean isChange(Lock lock) {
+    return lock.mode() == LockMode.CHANGED_ROW;
+  }
+
+  /** Lets go of the footprint, so that the holders of the rows can go on. */
+  private Next awaitRows(List<Lock> rows) {
+    context.locks.release(write.owner(), mode -> true);
+    LockRequest request = context.locks.acquire(write.owner(), rows);
+    return new Next.Wait(
+        request == null ? CompletableFuture.completedFuture(null) : request.outcome());
+  }
+
+  private Next asTransaction() {
+    close();
+    return Next.Step.RUN_AS_TRANSACTION;
   }
 
   private ProposedWrites.Write bypass() {
@@ -181,25 +221,8 @@ public final class AutocommitLocks implements AutoCloseable {
     return bypass;
   }
 
-  private static CompletableFuture<?> endOf(LockRequest request) {
-    return request == null ? null : request.outcome();
-  }
-
-  /** Call before {@link #close} if the write has been applied. Thread-safe; never blocks. */
-  public void appliedAt(long index) {
-    Premise known = premise;
-    if (known != null && !holds(known, index - 1)) {
-      context.locks.strayed(write.owner());
-    }
-  }
-
-  private boolean holds(Premise known, long index) {
-    try {
-      return !RangeIndex.anyMayOverlap(
-          known.reads(), context.applied.between(known.index(), index, context::knownRangesOf));
-    } catch (SQLException e) {
-      return false;
-    }
+  private static Next after(LockRequest request) {
+    return request == null ? Next.Step.PROPOSE : new Next.Wait(request.outcome());
   }
 
   /** Releases the locks. Idempotent and thread-safe; never blocks. */

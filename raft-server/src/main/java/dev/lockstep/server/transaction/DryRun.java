@@ -8,6 +8,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
@@ -25,10 +26,20 @@ import java.util.function.BooleanSupplier;
  *     null
  * @param fuel the fuel that the programs of a short write have used
  * @param needs the row locks of a short write that was {@linkplain #watched watched}
+ * @param isRepeatable whether a short write has used neither the clock nor random numbers
  */
-public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.Needs needs) {
-  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null, 0, null);
-  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null, 0, null);
+public record DryRun(
+    Verdict verdict, CommandResult result, long fuel, RowWatch.Needs needs, boolean isRepeatable) {
+  public static final DryRun BUSY = new DryRun(Verdict.WRITER_BUSY, null, 0, null, false);
+  private static final DryRun TIMED_OUT = new DryRun(Verdict.LONG, null, 0, null, false);
+
+  /**
+   * What it takes to find the row locks of a write.
+   *
+   * @param clauses finds the rows of its locking clauses
+   * @param owner the owner of its locks
+   */
+  record Search(StepRanges ranges, LockingClauses.Search clauses, LockOwner owner) {}
 
   /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
@@ -73,20 +84,18 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
   public static DryRun of(
       TransactionRegistry registry, ExecuteCommand write, int schemaVersion, ValueLimit limit)
       throws TransactionLostException {
-    return watched(registry, write, null, null, schemaVersion, limit);
+    return watched(registry, write, null, schemaVersion, limit);
   }
 
   /**
    * Like {@link #of}, but also finds the row locks that the write needs.
    *
-   * @param ranges the ranges of the write, or null to find none
-   * @param locked finds the rows of its locking clauses; null without {@code ranges}
+   * @param search null to find none
    */
   static DryRun watched(
       TransactionRegistry registry,
       ExecuteCommand write,
-      StepRanges ranges,
-      LockingClauses.Search locked,
+      Search search,
       int schemaVersion,
       ValueLimit limit)
       throws TransactionLostException {
@@ -100,7 +109,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
         throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN, "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
-      return run(context, write, ranges, locked, schemaVersion, limit);
+      return run(context, write, search, schemaVersion, limit);
     } catch (SQLException e) {
       throw context.writerFailed(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
@@ -116,8 +125,7 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
   private static DryRun run(
       TransactionContext context,
       ExecuteCommand write,
-      StepRanges ranges,
-      LockingClauses.Search locked,
+      Search search,
       int schemaVersion,
       ValueLimit limit)
       throws SQLException {
@@ -127,16 +135,23 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
         new ScriptContext(
             write.clock(), write.seed(), context.replica.sessions().valuesOf(write.session()));
     new SchemaDependencies(access, schemaVersion).guard(script);
-    script.observeParts(locked == null ? null : locked.on(writer));
+    script.observeParts(search == null ? null : search.clauses().on(writer));
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
+    long variableUses = writer.variableUses();
     CommandResult result;
     RowWatch.Needs needs = RowWatch.Needs.NONE;
     try (RowWatch watch =
-        ranges == null
+        search == null
             ? null
-            : new RowWatch(ranges, writer, write.foreignKeys(), context.readers, table -> false)) {
+            : new RowWatch(
+                search.ranges(),
+                writer,
+                write.foreignKeys(),
+                context.readers,
+                table -> false,
+                table -> context.locks.changedByOthers(search.owner(), table))) {
       access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =
@@ -147,7 +162,9 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
                   access
                       .runner()
                       .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
-      needs = watch == null ? needs : locked.addTo(needsOf(watch, result, ranges));
+      if (watch != null) {
+        needs = search.clauses().addTo(needsOf(watch, result, search.ranges()));
+      }
     } catch (TransactionAbortedException e) {
       result = e.result();
     } catch (Interrupted e) {
@@ -162,11 +179,16 @@ public record DryRun(Verdict verdict, CommandResult result, long fuel, RowWatch.
       access.rollback();
     }
     if (result == ValueLimit.EXCEEDED || script.takeRefusal()) {
-      return new DryRun(Verdict.REFUSED, result, 0, null);
+      return new DryRun(Verdict.REFUSED, result, 0, null, false);
     }
     return timeIsOver.getAsBoolean()
         ? TIMED_OUT
-        : new DryRun(Verdict.SHORT, result, script.fuel().used(), needs);
+        : new DryRun(
+            Verdict.SHORT,
+            result,
+            script.fuel().used(),
+            needs,
+            writer.variableUses() == variableUses);
   }
 
   private static RowWatch.Needs needsOf(RowWatch watch, CommandResult result, StepRanges ranges)

@@ -26,15 +26,17 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
     } else if (ScriptContext.containsDefinition(write.statements())) {
       return ofMigration(write.statements().stream());
     }
+    List<KeyRange> reads = new ArrayList<>(write.reads());
     List<KeyRange> changes = new ArrayList<>();
     for (int i = 0; i < write.statements().size(); i++) {
       StatementCommand statement = write.statements().get(i);
       if (StepRanges.writes(statement)) {
         changes.addAll(write.ranges().get(i).changesOfStoredRows(statement.call().parameterRows()));
         changes.addAll(write.ranges().get(i).possibleClaims());
+        reads.addAll(write.ranges().get(i).checkedComputedKeys());
       }
     }
-    return new Footprint(write.reads(), changes);
+    return new Footprint(reads, changes);
   }
 
   private static boolean isVacuum(StatementCommand statement) {

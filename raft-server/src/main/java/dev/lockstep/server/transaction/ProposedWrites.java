@@ -8,7 +8,9 @@ import dev.lockstep.server.lock.LockRequest;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -27,6 +29,9 @@ public final class ProposedWrites {
     Footprint get() throws SQLException;
   }
 
+  /** Bounds the wait for an autocommit write's transaction, which may in turn wait for a row. */
+  private static final long OWN_TRANSACTION_MILLIS_MAX = 50;
+
   private final LockManager locks;
   private final LongSupplier nextOwnerId;
 
@@ -37,6 +42,9 @@ public final class ProposedWrites {
 
   /** Those of the holders that need to know if their locks are broken. */
   private final AtomicInteger relyingHolders = new AtomicInteger();
+
+  /** The ends of the transactions that run autocommit writes. */
+  private final Set<CompletableFuture<Void>> ownTransactions = ConcurrentHashMap.newKeySet();
 
   ProposedWrites(LockManager locks, LongSupplier nextOwnerId) {
     this.locks = locks;
@@ -57,6 +65,25 @@ public final class ProposedWrites {
   void removeHolder(boolean relies) {
     holders.decrementAndGet();
     relyingHolders.addAndGet(relies ? -1 : 0);
+  }
+
+  /** Counts an autocommit write that runs as a transaction, until the result is run. */
+  public Runnable addOwnTransaction() {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    ownTransactions.add(end);
+    return () -> {
+      ownTransactions.remove(end);
+      end.complete(null);
+    };
+  }
+
+  /** Returns null unless the only holders seem to be the transactions of autocommit writes. */
+  CompletableFuture<?> endOfOwnTransactions() {
+    CompletableFuture<?>[] ends = ownTransactions.toArray(CompletableFuture<?>[]::new);
+    return ends.length == 0 || ends.length < holders.get()
+        ? null
+        : CompletableFuture.allOf(ends)
+            .completeOnTimeout(null, OWN_TRANSACTION_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   /** Locks the footprints of the writes that have begun before a new holder was counted. */

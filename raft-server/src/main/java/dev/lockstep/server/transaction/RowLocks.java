@@ -6,7 +6,6 @@ import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
-import dev.lockstep.server.log.Blocking;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RowCapture;
 import java.sql.SQLException;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The locks on the rows that a transaction has written. FOR UPDATE waits for them at every level.
@@ -25,9 +23,6 @@ import java.util.concurrent.CompletableFuture;
 final class RowLocks {
   /** The most rows that a transaction's writes lock. As many new keys come on top. */
   static final int ROWS_MAX = RowCapture.ROWS_MAX;
-
-  /** Bounds a commit's wait for writes, which may in turn wait for its hold on the log. */
-  private static final long SKIRTING_MILLIS_MAX = 1_000;
 
   private final TransactionContext context;
   private final LockManager manager;
@@ -204,20 +199,9 @@ final class RowLocks {
     }
   }
 
-  /** See {@link LockManager#seal}. Blocks until the writes that may yet break a lock have ended. */
+  /** See {@link LockManager#seal}. */
   boolean seal() {
-    if (!areIntact() || !manager.seal(owner)) {
-      return false;
-    }
-    CompletableFuture<?> writes = manager.endOfSkirting(owner);
-    if (!writes.isDone()) {
-      Blocking.await(writes, SKIRTING_MILLIS_MAX);
-    }
-    isDistrusted |= !writes.isDone();
-    if (!areIntact()) {
-      manager.unseal(owner);
-    }
-    return areIntact();
+    return areIntact() && manager.seal(owner);
   }
 
   /**

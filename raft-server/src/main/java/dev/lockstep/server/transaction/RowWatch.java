@@ -1,17 +1,22 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.Obstacles;
 import dev.lockstep.sql.facts.rows.RowCapture;
-import dev.lockstep.sql.facts.rows.SkippedInsert;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -23,7 +28,7 @@ final class RowWatch implements AutoCloseable {
   /**
    * The row locks of a write.
    *
-   * @param kept the locks on what it has changed or refers to
+   * @param kept the locks on what it has changed or refers to, and on the rows of its DO UPDATE
    * @param awaited the locks on rows that it has only looked up. It waits for them, but keeps none
    * @param isExact whether {@code kept} has every row, each by its key
    */
@@ -41,11 +46,20 @@ final class RowWatch implements AutoCloseable {
     }
   }
 
+  /** The constraints that another transaction's end may satisfy, by the SQLSTATE of a violation. */
+  private static final Map<String, Obstacles.Constraint> VIOLATIONS =
+      Map.of(
+          SqlState.UNIQUE_VIOLATION.code(), Obstacles.Constraint.UNIQUE,
+          SqlState.EXCLUSION_VIOLATION.code(), Obstacles.Constraint.EXCLUSION,
+          SqlState.FOREIGN_KEY_VIOLATION.code(), Obstacles.Constraint.FOREIGN_KEY);
+
   private final StepRanges write;
+  private final SqliteWriter writer;
   private final RowCapture capture;
   private final boolean foreignKeys;
   private final SnapshotReaders readers;
   private final Predicate<String> hasOwnRows;
+  private final Function<String, List<KeyRange>> changedByOthers;
 
   /** Shows the rows as they are committed; null until it is needed. */
   private SnapshotReader committed;
@@ -54,14 +68,19 @@ final class RowWatch implements AutoCloseable {
    * Starts watching a write that has no {@linkplain StepRanges#hasHiddenEffects hidden effects}.
    *
    * @param hasOwnRows whether earlier steps have let SQLite choose rowids in a table
+   * @param changedByOthers gives the stored rows of a table that other transactions have changed
    */
   RowWatch(
       StepRanges write,
       SqliteWriter writer,
       boolean foreignKeys,
       SnapshotReaders readers,
-      Predicate<String> hasOwnRows) {
+      Predicate<String> hasOwnRows,
+      Function<String, List<KeyRange>> changedByOthers)
+      throws SQLException {
     this.write = write;
+    this.writer = writer;
+    this.changedByOthers = changedByOthers;
     this.readers = readers;
     this.hasOwnRows = hasOwnRows;
     this.capture = new RowCapture(writer, write.ranges(), write.appendedTables(), this::committed);
@@ -75,31 +94,35 @@ final class RowWatch implements AutoCloseable {
    */
   Needs needs(CommandResult result, List<KeyRange> reads, Supplier<List<KeyRange>> changes)
       throws SQLException {
-    RowCapture.Rows met = missesRow(result) ? capture.lookedUp(reads) : null;
-    List<Lock> awaited = met == null ? List.of() : locksOf(met);
-    if (!(result instanceof CommandResult.Executed)) {
+    if (!(result instanceof CommandResult.Executed executed)) {
+      List<Lock> awaited = locksOf(capture.lookedUp(reads));
+      if (result instanceof CommandResult.Failed failed) {
+        addObstacles(VIOLATIONS.get(failed.sqlState()), reads, awaited);
+      }
       return new Needs(List.of(), awaited, true);
     }
     RowCapture.Rows rows = capture.finish(changes, foreignKeys);
-    List<Lock> kept = locksOf(rows);
-    if (met != null && met.changed().size() == 1 && isUpsertOfOneRow()) {
-      addStored(LockMode.CHANGED_ROW, met.changed(), kept);
+    List<Lock> awaited = new ArrayList<>(0);
+    addStored(LockMode.CHANGED_ROW, rows.skipped(), awaited);
+    if (missesRow(executed)) {
+      awaited.addAll(locksOf(capture.lookedUp(reads)));
+      if (Iterables.any(write.ranges(), StatementRanges::insertsUnderExclusion)) {
+        addObstacles(Obstacles.Constraint.EXCLUSION, reads, awaited);
+      }
     }
-    return new Needs(kept, awaited, rows.isExact());
+    return new Needs(locksOf(rows), awaited, rows.isExact());
   }
 
-  private boolean isUpsertOfOneRow() {
-    SkippedInsert insert =
-        write.canCapture() && write.parameterRows().size() == 1
-            ? SkippedInsert.of(write.statements().get(0).call().sql())
-            : null;
-    return insert != null && insert.locksItsRow();
+  private void addObstacles(Obstacles.Constraint violated, List<KeyRange> reads, List<Lock> locks)
+      throws SQLException {
+    if (violated != null) {
+      new Obstacles(write.ranges(), reads, writer)
+          .find(violated, changedByOthers)
+          .forEach(row -> locks.add(new Lock(LockMode.CHANGED_ROW, row)));
+    }
   }
 
-  private static boolean missesRow(CommandResult result) {
-    if (!(result instanceof CommandResult.Executed executed)) {
-      return true;
-    }
+  private static boolean missesRow(CommandResult.Executed executed) {
     for (StatementResult statement : executed.results()) {
       for (long count : statement.updateCounts()) {
         if (count == 0) {

@@ -273,6 +273,11 @@ final class TransactionLocks {
     }
   }
 
+  /** See {@link LockManager#changedByOthers}. */
+  List<KeyRange> changedByOthers(String table) {
+    return manager.changedByOthers(owner, table);
+  }
+
   List<Lock> pinnedByOthers(String table) {
     return manager.pinnedByOthers(owner, table);
   }

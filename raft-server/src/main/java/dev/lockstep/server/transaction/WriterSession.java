@@ -482,9 +482,15 @@ final class WriterSession {
   }
 
   /** Starts watching the rows of a write at READ COMMITTED. Returns null for any other step. */
-  RowWatch watch(StepRanges step) {
+  RowWatch watch(StepRanges step) throws SQLException {
     return step != null && locks.rows.watches(step)
-        ? new RowWatch(step, writer(), start.foreignKeys(), context.readers, steps::hasAppendedTo)
+        ? new RowWatch(
+            step,
+            writer(),
+            start.foreignKeys(),
+            context.readers,
+            steps::hasAppendedTo,
+            locks::changedByOthers)
         : null;
   }
 

@@ -229,6 +229,9 @@ abstract class WriterWorkspace implements Workspace {
     if (taken.changes.isEmpty()) {
       locks.lockReads(SqlShape.of(step.sql()), taken.reads);
       locks.lockWrite(ranges, ranges.writes() ? taken.reads : List.of(), List.of(), observed);
+      if (watch != null) {
+        locks.rows.keep(rows);
+      }
     } else {
       boolean returnsRowids = ranges.returnsRows() && ranges.exposesRowids();
       locks.noteIntent(taken.changes);

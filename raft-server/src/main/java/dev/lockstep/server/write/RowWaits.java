@@ -1,7 +1,6 @@
 package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.query.ClientTraits;
@@ -11,6 +10,8 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.AutocommitLocks;
+import dev.lockstep.server.transaction.AutocommitLocks.Manner;
+import dev.lockstep.server.transaction.AutocommitLocks.Next;
 import dev.lockstep.server.transaction.LockingClauses;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -39,14 +40,40 @@ public final class RowWaits {
    * Locks a write's rows until it is answered, and fails with 55P03 if that takes too long.
    *
    * @param mayBlock false on an event loop
+   * @return false if the write must run as a transaction instead. It has no locks then
    */
-  public void lock(Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
+  public boolean lock(
+      Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
       throws RefusedException {
-    AutocommitLocks locks = begin(request, write, plan, foreignKeys, mayBlock);
+    Manner manner =
+        !write.waitsForRows() ? Manner.BYPASS : plan.avoidsRowWaits() ? Manner.AVOID : Manner.WAIT;
+    return lock(request, write, plan, manner, foreignKeys, mayBlock);
+  }
+
+  /** Counts a write as running in a transaction until it is answered, or the result is run. */
+  public Runnable beginTransaction(Request request) {
+    Runnable end = database.transactions().proposedWrites().addOwnTransaction();
+    request.outcome().releaseOnAnswer(end);
+    return end;
+  }
+
+  /** Like {@link #lock}, for a write that has turned out to be too large for a transaction. Blocks. */
+  public void lockOrBypass(Request request, Execute write, Plan plan, boolean foreignKeys)
+      throws RefusedException {
+    lock(request, write, plan, Manner.WAIT_THEN_BYPASS, foreignKeys, true);
+  }
+
+  private boolean lock(
+      Request request,
+      Execute write,
+      Plan plan,
+      Manner manner,
+      boolean foreignKeys,
+      boolean mayBlock)
+      throws RefusedException {
+    AutocommitLocks locks = begin(request, write, plan, manner, foreignKeys, mayBlock);
     try {
-      if (locks != null) {
-        await(request, write, plan, locks);
-      }
+      return locks == null || await(request, write, plan, locks);
     } catch (TransactionLostException e) {
       throw new RefusedException(Failures.of(e, database.topology()));
     } catch (SQLException e) {
@@ -54,24 +81,14 @@ public final class RowWaits {
     }
   }
 
-  /**
-   * Like {@link #lock} for a write at READ COMMITTED, but returns false if a transaction has or
-   * awaits any row that the write may need. The write then has no locks.
-   */
-  public boolean tryLock(
-      Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
-      throws RefusedException {
-    AutocommitLocks locks = begin(request, write, plan, foreignKeys, mayBlock);
-    try {
-      return locks == null || locks.lockOrClose();
-    } catch (SQLException e) {
-      throw analysisFailed(e);
-    }
-  }
-
   /** Registers a write. Returns null if it need not take any locks itself. */
   private AutocommitLocks begin(
-      Request request, Execute write, Plan plan, boolean foreignKeys, boolean mayBlock)
+      Request request,
+      Execute write,
+      Plan plan,
+      Manner manner,
+      boolean foreignKeys,
+      boolean mayBlock)
       throws RefusedException {
     // A write without a session is about to be refused, and comes again with one.
     if (plan.usesNamedLocks() || write.session().isNone()) {
@@ -80,10 +97,10 @@ public final class RowWaits {
     AutocommitLocks locks =
         new AutocommitLocks(
             database.transactions(),
-            write.waitsForRows(),
+            manner,
             () -> command(write, plan, foreignKeys),
             () -> clausesOf(plan));
-    request.outcome().releaseOnAnswer(() -> release(locks, request.outcome().given()));
+    request.outcome().releaseOnAnswer(locks::close);
     if (!mayWait(write)) {
       return null;
     } else if (!mayBlock) {
@@ -97,14 +114,6 @@ public final class RowWaits {
     database.replica().readFailed(e);
     return new RefusedException(
         Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
-  }
-
-  private static void release(AutocommitLocks locks, ServerMessage answer) {
-    try (locks) {
-      if (answer instanceof ServerMessage.Executed executed) {
-        locks.appliedAt(executed.appliedIndex());
-      }
-    }
   }
 
   private static LockingClauses clausesOf(Plan plan) {
@@ -129,17 +138,22 @@ public final class RowWaits {
         traits.commands(plan, write.maxRows()));
   }
 
-  private void await(Request request, Execute write, Plan plan, AutocommitLocks locks)
+  private boolean await(Request request, Execute write, Plan plan, AutocommitLocks locks)
       throws RefusedException, SQLException, TransactionLostException {
     long millisMax = database.transactions().limits().turnMillisMax();
     int ofSession = write.settings().lockTimeoutMillis();
     millisMax = ofSession == 0 ? millisMax : Math.min(millisMax, ofSession);
     ValueLimit limit = new ValueLimit(database.queries().valueBytesMax(plan.largeValues()));
     long waitedNanos = 0;
-    CompletableFuture<?> wait;
-    while ((wait = locks.advance(plan.schemaVersion(), limit)) != null) {
-      if (AutocommitLocks.WRITER_BUSY.equals(wait)) {
+    while (true) {
+      Next next = locks.advance(plan.schemaVersion(), limit);
+      if (next == Next.Step.AWAIT_WRITER) {
         screening.awaitWriter(request, write.session());
+        request.check();
+        continue;
+      }
+      if (!(next instanceof Next.Wait(CompletableFuture<?> wait))) {
+        return next == Next.Step.PROPOSE;
       }
       long began = System.nanoTime();
       long millisLeft = Math.max(1, millisMax - TimeUnit.NANOSECONDS.toMillis(waitedNanos));

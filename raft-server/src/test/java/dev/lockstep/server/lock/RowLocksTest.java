@@ -61,35 +61,6 @@ final class RowLocksTest {
   }
 
   @Test
-  void commitLearnsWhetherAWriteBesideItsRowHasStrayed() {
-    LockOwner write = new LockOwner(4, Role.AUTOCOMMIT);
-    keeps(alice, row("a"));
-    keeps(bob, row("b"));
-    assertThat(manager.skirt(write, row("a"))).isNull();
-    CompletableFuture<?> end = manager.endOfSkirting(alice);
-    assertThat(end).isNotDone();
-
-    manager.strayed(write);
-    manager.close(write);
-
-    assertThat(end).isDone();
-    assertThat(alice.isBroken()).isTrue();
-    assertThat(bob.isBroken()).isFalse();
-  }
-
-  @Test
-  void writeSkirtsNoSealedCommit() {
-    keeps(alice, row("a"));
-    manager.seal(alice);
-    CompletableFuture<?> turn = manager.skirt(new LockOwner(4, Role.AUTOCOMMIT), row("a"));
-    assertThat(turn).isNotDone();
-
-    manager.close(alice);
-
-    assertThat(turn).isDone();
-  }
-
-  @Test
   void sharedLocksKeepOnlyWritersOut() {
     keeps(alice, List.of(lock(SHARED_ROW, "a")));
     keeps(bob, List.of(lock(SHARED_ROW, "a")));

@@ -9,25 +9,27 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.transaction.AutocommitLocks.Manner;
+import dev.lockstep.server.transaction.AutocommitLocks.Next;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Autocommit writes beside a transaction that has locked the second of two jobs. */
 final class AutocommitLocksTest extends TransactionFixture {
-  private static final String TAKE_FIRST =
-      "UPDATE job SET taken = 1 WHERE id = (SELECT min(id) FROM job WHERE taken = 0)";
-
   private TestTransaction holder;
 
   @BeforeEach
   void lockSecondJob() throws Exception {
     given(
         "CREATE TABLE job (id INTEGER PRIMARY KEY, taken, n)",
-        "CREATE TABLE other (a)",
+        "CREATE TABLE queue (id INTEGER PRIMARY KEY, n)",
+        "CREATE TRIGGER passing AFTER UPDATE ON queue BEGIN UPDATE job SET n = 2 WHERE id = new.n; END",
+        "INSERT INTO queue VALUES (1, 0)",
         "CREATE TABLE attempt (job REFERENCES job)",
         "INSERT INTO job VALUES (1, 0, 0), (2, 0, 0)");
     holder =
@@ -48,29 +50,38 @@ final class AutocommitLocksTest extends TransactionFixture {
 
   private AutocommitLocks locksOf(ExecuteCommand write) {
     return new AutocommitLocks(
-        cluster.registry(), true, () -> write, () -> new LockingClauses(Map.of(), false));
+        cluster.registry(), Manner.WAIT, () -> write, () -> new LockingClauses(Map.of(), false));
   }
 
-  private void takeFirstJobAfter(String overtaking) throws Exception {
-    ExecuteCommand write = TestReplica.execute(bob, cluster.nextSequence(bob), TAKE_FIRST);
-    int schemaVersion = cluster.leader.replica.access().schema().version();
-    cluster.registry().context().rangesOf(overtaking);
+  private Next nextOf(String sql) throws Exception {
+    ExecuteCommand write = TestReplica.execute(bob, cluster.nextSequence(bob), sql);
     try (AutocommitLocks locks = locksOf(write)) {
-      CompletableFuture<?> wait;
-      while ((wait = locks.advance(schemaVersion, ValueLimit.NONE)) != null) {
-        assertThat(wait).isDone();
-      }
-      given(overtaking);
-      cluster.apply(write);
-      locks.appliedAt(cluster.leader.replica.appliedIndex());
+      return locks.advance(cluster.leader.replica.access().schema().version(), ValueLimit.NONE);
     }
   }
 
-  @Test
-  void holderCertifiesIfTheWriteMayHavePickedItsRow() throws Exception {
-    takeFirstJobAfter("UPDATE job SET taken = 1 WHERE id = 1");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE job SET taken = 1 WHERE id = (SELECT min(id) FROM job WHERE taken = 0)",
+        "UPDATE job SET taken = 1 WHERE id + 0 = 1 AND random() IS NOT NULL",
+        "UPDATE job SET taken = 1 WHERE id + 0 = 1 AND current_timestamp > '1900'",
+        "UPDATE job SET taken = 1 FROM queue WHERE job.id = queue.n",
+        "UPDATE queue SET n = n + 1"
+      })
+  void writeThatCouldPickTheLockedRowLaterRunsAsATransaction(String sql) throws Exception {
+    assertThat(nextOf(sql)).isEqualTo(Next.Step.RUN_AS_TRANSACTION);
+  }
 
-    assertLost("40001", holder::commit);
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE job SET taken = random() WHERE id = 1",
+        "INSERT INTO attempt SELECT min(id) FROM job",
+        "INSERT INTO job VALUES (random() | 4, 0, 0)"
+      })
+  void writeThatCannotPickTheLockedRowIsProposed(String sql) throws Exception {
+    assertThat(nextOf(sql)).isEqualTo(Next.Step.PROPOSE);
   }
 
   @Test
@@ -85,19 +96,12 @@ final class AutocommitLocksTest extends TransactionFixture {
 
     try (AutocommitLocks locks = locksOf(write)) {
       for (int attempt = 0; attempt < 10; attempt++) {
-        assertThat(locks.advance(schemaVersion, ValueLimit.NONE)).isNotNull();
+        assertThat(locks.advance(schemaVersion, ValueLimit.NONE)).isEqualTo(Next.Step.AWAIT_WRITER);
       }
     } finally {
       other.submit(writer.lock()::unlock).get();
       other.shutdown();
     }
-
-    commit(holder);
-  }
-
-  @Test
-  void holderReliesOnItsLockIfTheDryRunHasHeld() throws Exception {
-    takeFirstJobAfter("INSERT INTO other VALUES (1)");
 
     commit(holder);
   }

@@ -15,7 +15,7 @@ final class ComputedKey {
   final Table index;
 
   /** The bit set of the table's columns that the key depends on. */
-  private final long columns;
+  final long columns;
 
   /** Selects the key of the row with a given rowid, if the index has that row. */
   final String query;

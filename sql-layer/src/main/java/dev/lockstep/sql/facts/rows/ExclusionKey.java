@@ -19,7 +19,7 @@ final class ExclusionKey {
   final Table results;
 
   private final int pointCount;
-  private final long columns;
+  final long columns;
 
   /** Selects the values of the row with a given rowid, if the constraint applies to it. */
   final String query;

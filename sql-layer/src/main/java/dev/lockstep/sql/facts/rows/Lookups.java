@@ -181,15 +181,25 @@ final class Lookups {
   static List<List<Object>> firstRow(
       Table table, List<String> columns, KeyRange range, ScriptConnection connection)
       throws SQLException {
-    RowReader<List<Object>> values =
-        row -> {
-          List<Object> all = new ArrayList<>(columns.size());
-          for (int i = 0; i < columns.size(); i++) {
-            all.add(Stepping.value(row, i));
-          }
-          return all;
-        };
-    return read(String.join(", ", columns), range, table, "", 1, connection, values);
+    return read(String.join(", ", columns), range, table, "", 1, connection, valuesOf(columns));
+  }
+
+  /** Returns up to {@code rowsMax} different values that some columns have in a range. */
+  static List<List<Object>> distinctRows(
+      Table table, List<String> columns, KeyRange range, int rowsMax, ScriptConnection connection)
+      throws SQLException {
+    String list = "DISTINCT " + String.join(", ", columns);
+    return read(list, range, table, "", rowsMax, connection, valuesOf(columns));
+  }
+
+  private static RowReader<List<Object>> valuesOf(List<String> columns) {
+    return row -> {
+      List<Object> all = new ArrayList<>(columns.size());
+      for (int i = 0; i < columns.size(); i++) {
+        all.add(Stepping.value(row, i));
+      }
+      return all;
+    };
   }
 
   private static <T> List<T> read(

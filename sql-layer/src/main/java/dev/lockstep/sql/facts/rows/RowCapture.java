@@ -3,14 +3,17 @@ package dev.lockstep.sql.facts.rows;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.function.ConflictFunction;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -32,26 +35,38 @@ public final class RowCapture implements AutoCloseable {
   /**
    * The rows that writes need locks on.
    *
-   * @param changed the stored rows, with the columns that have changed. Where the hook has missed
-   *     rows, these are the predicted ranges
+   * @param changed the stored rows, with the columns that have changed, and those for which the
+   *     condition of DO UPDATE was false. Where rows were missed, these are the predicted ranges
    * @param newKeys one range for each value of a unique key that has been added, and for each new
    *     claim under an exclusion constraint
    * @param parents the rows that new values of foreign keys refer to, with the referenced columns
+   * @param skipped the stored rows that have made DO NOTHING skip a row, without columns
    * @param isExact whether no row is missing, and each range {@linkplain KeyRange#namesRow names
    *     one}
    */
   public record Rows(
-      List<KeyRange> changed, List<KeyRange> newKeys, List<KeyRange> parents, boolean isExact) {}
+      List<KeyRange> changed,
+      List<KeyRange> newKeys,
+      List<KeyRange> parents,
+      List<KeyRange> skipped,
+      boolean isExact) {}
 
   /** What the writes may do to one table, and what the hook has reported. */
   private static final class Written {
     final Table table;
     final Map<Long, SQLiteUpdateListener.Type> rows = new LinkedHashMap<>();
+
+    /** The keys of the stored rows that upserts have met, and whether each is to be locked. */
+    final Map<List<Object>, Boolean> conflicts = new LinkedHashMap<>();
+
     long updatedColumns;
     boolean choosesRowid;
     boolean onlyInserts = true;
     boolean hasUnhookedWrite;
-    boolean missedInsert;
+
+    /** The rowids of the inserts that have found no room in {@link #rows}, or null. */
+    LongSummaryStatistics missedInserts;
+
     boolean missedStoredRow;
 
     Written(Table table) {
@@ -71,6 +86,11 @@ public final class RowCapture implements AutoCloseable {
   private final Set<KeyRange> changed = new LinkedHashSet<>();
   private final Set<KeyRange> newKeys = new LinkedHashSet<>();
   private final Map<Table.ForeignKey, Set<List<Object>>> references = new HashMap<>();
+
+  /** The tables with too many parents to name them. */
+  private final List<KeyRange> manyParents = new ArrayList<>(0);
+
+  private final Upserts upserts = new Upserts();
   private boolean isExact = true;
 
   /**
@@ -83,17 +103,24 @@ public final class RowCapture implements AutoCloseable {
       SqliteWriter writer,
       List<StatementRanges> writes,
       Set<String> appendedTables,
-      Committed committed) {
+      Committed committed)
+      throws SQLException {
     this.writer = writer;
     this.committed = committed;
     for (StatementRanges write : writes) {
       (write.parts() == null ? List.of(write) : write.parts().values()).forEach(this::expect);
     }
     tables.forEach((name, written) -> written.choosesRowid = appendedTables.contains(name));
+    if (!upserts.watchedTexts.isEmpty()) {
+      writer.watchConflicts(upserts);
+    }
     ((SQLiteConnection) writer.connection()).addUpdateListener(hook);
   }
 
   private void expect(StatementRanges statement) {
+    if (statement.upsert != null) {
+      upserts.watchedTexts.put(statement.upsert.sql(), statement.upsert.watchedSql());
+    }
     for (RowWrite write : statement.writes) {
       Written written =
           tables.computeIfAbsent(write.table().name, name -> new Written(write.table()));
@@ -117,9 +144,47 @@ public final class RowCapture implements AutoCloseable {
       written.rows.merge(
           rowid, type, (first, next) -> first == SQLiteUpdateListener.Type.UPDATE ? next : first);
     } else if (type == SQLiteUpdateListener.Type.INSERT) {
-      written.missedInsert = true;
+      if (written.missedInserts == null) {
+        written.missedInserts = new LongSummaryStatistics();
+      }
+      written.missedInserts.accept(rowid);
     } else {
       written.missedStoredRow = true;
+    }
+  }
+
+  /** Records the rows that the {@link WatchedUpsert}s report. */
+  private final class Upserts implements ConflictFunction.Listener {
+    final Map<String, String> watchedTexts = new HashMap<>(0);
+
+    @Override
+    public String watched(String sql) {
+      // The text that runs may have been rewritten since its analysis, as for generated keys.
+      return watchedTexts.computeIfAbsent(
+          sql,
+          text -> {
+            WatchedUpsert upsert =
+                WatchedUpsert.of(
+                    text, name -> tables.containsKey(name) ? tables.get(name).table : null);
+            return upsert == null ? text : upsert.watchedSql();
+          });
+    }
+
+    @Override
+    public void conflict(Object[] arguments) {
+      Written written = tables.get((String) arguments[0]);
+      boolean locks = arguments[1].equals(1L);
+      List<Object> key = Arrays.asList(arguments).subList(2, arguments.length);
+      if (written.conflicts.size() < ROWS_MAX || written.conflicts.containsKey(key)) {
+        written.conflicts.merge(key, locks, Boolean::logicalOr);
+      } else {
+        written.missedStoredRow |= locks;
+      }
+    }
+
+    @Override
+    public void missed() {
+      isExact = false;
     }
   }
 
@@ -130,7 +195,10 @@ public final class RowCapture implements AutoCloseable {
    * @param foreignKeys whether foreign keys are enforced
    */
   public Rows finish(Supplier<List<KeyRange>> predicted, boolean foreignKeys) throws SQLException {
+    writer.unwatchConflicts();
+    List<KeyRange> skipped = new ArrayList<>(0);
     for (Written written : tables.values()) {
+      addConflicts(written, skipped);
       List<Table.ForeignKey> keys = foreignKeys ? written.table.foreignKeys : List.of();
       for (Map.Entry<Long, SQLiteUpdateListener.Type> row : written.rows.entrySet()) {
         addRow(written, row.getKey(), row.getValue(), keys);
@@ -138,9 +206,51 @@ public final class RowCapture implements AutoCloseable {
       if (written.hasUnhookedWrite || written.missedStoredRow) {
         addPredicted(written, predicted.get(), keys);
       }
-      isExact &= !written.missedInsert || keys.isEmpty();
+      if (written.missedInserts != null) {
+        addMissedReferences(written, keys);
+      }
     }
-    return new Rows(List.copyOf(changed), List.copyOf(newKeys), parents(), isExact);
+    return new Rows(List.copyOf(changed), List.copyOf(newKeys), parents(), skipped, isExact);
+  }
+
+  private void addConflicts(Written written, List<KeyRange> skipped) throws SQLException {
+    Table table = written.table;
+    for (Map.Entry<List<Object>, Boolean> conflict : written.conflicts.entrySet()) {
+      List<Object> key = conflict.getKey();
+      if (table.hasRowid && written.rows.containsKey((Long) key.getFirst())) {
+        continue;
+      }
+      Interval[] row = Lookups.point(table, table.pointQuery(), key.toArray(), writer);
+      if (row != null && conflict.getValue()) {
+        changed.add(KeyRange.of(table, row, Table.ALL, false).withoutKeyColumns());
+      } else if (row != null) {
+        skipped.add(KeyRange.of(table, row, 0, false));
+      }
+    }
+  }
+
+  /** Adds the parents of the inserts beyond {@link #ROWS_MAX}, which often have few. */
+  private void addMissedReferences(Written written, List<Table.ForeignKey> keys)
+      throws SQLException {
+    Table table = written.table;
+    Interval[] rowids = new Interval[table.axes.size()];
+    rowids[0] =
+        new Interval(written.missedInserts.getMin(), false, written.missedInserts.getMax(), false);
+    KeyRange rows = KeyRange.of(table, rowids, Table.ALL, false);
+    for (Table.ForeignKey key : keys) {
+      List<List<Object>> values =
+          Lookups.distinctRows(table, key.columns(), rows, ROWS_MAX + 1, writer);
+      if (values.size() <= ROWS_MAX) {
+        references.computeIfAbsent(key, absent -> new LinkedHashSet<>()).addAll(values);
+      } else {
+        manyParents.add(KeyRange.of(key.parent(), new Interval[0], columnsOfParent(key), false));
+        isExact = false;
+      }
+    }
+  }
+
+  private static long columnsOfParent(Table.ForeignKey key) {
+    return Table.EXISTS | key.parentBits();
   }
 
   private void addRow(
@@ -264,9 +374,9 @@ public final class RowCapture implements AutoCloseable {
 
   private List<KeyRange> parents() throws SQLException {
     if (references.isEmpty()) {
-      return List.of();
+      return manyParents;
     }
-    Set<KeyRange> parents = new LinkedHashSet<>();
+    Set<KeyRange> parents = new LinkedHashSet<>(manyParents);
     for (Map.Entry<Table.ForeignKey, Set<List<Object>>> each : references.entrySet()) {
       Table parent = each.getKey().parent();
       String query = parent.pointQuery(each.getKey().parentColumns());
@@ -274,7 +384,7 @@ public final class RowCapture implements AutoCloseable {
         Interval[] row =
             values.contains(null) ? null : Lookups.point(parent, query, values.toArray(), writer);
         if (row != null) {
-          parents.add(KeyRange.of(parent, row, Table.EXISTS | each.getKey().parentBits(), false));
+          parents.add(KeyRange.of(parent, row, columnsOfParent(each.getKey()), false));
         }
       }
     }
@@ -296,7 +406,7 @@ public final class RowCapture implements AutoCloseable {
         stored.addAll(storedRow(written.table, read, writer));
       }
     }
-    return new Rows(List.copyOf(stored), List.copyOf(keys), List.of(), true);
+    return new Rows(List.copyOf(stored), List.copyOf(keys), List.of(), List.of(), true);
   }
 
   private static List<KeyRange> storedRow(Table table, KeyRange key, ScriptConnection on)
@@ -309,6 +419,7 @@ public final class RowCapture implements AutoCloseable {
 
   @Override
   public void close() {
+    writer.unwatchConflicts();
     ((SQLiteConnection) writer.connection()).removeUpdateListener(hook);
   }
 }

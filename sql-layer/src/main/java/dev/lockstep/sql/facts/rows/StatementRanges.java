@@ -89,6 +89,12 @@ public final class StatementRanges {
   /** This UPDATE or DELETE in parts, or null. Set once. */
   private SearchedWrite searchedWrite;
 
+  /** Null unless this is an upsert that may leave a stored row as it is. Set once. */
+  WatchedUpsert upsert;
+
+  /** Null for a program, and for what is no query, INSERT, UPDATE or DELETE. Set once. */
+  private OtherRows otherRows;
+
   /** The pattern parameters whose prefixes bound the scans. */
   private final List<PatternParameter> patterns;
 
@@ -143,7 +149,14 @@ public final class StatementRanges {
     ranges.sequences = sequencesOf(code, schema);
     ranges.returnedRowid = ranges.findReturnedRowid(sql, schema);
     ranges.searchedWrite = SearchedWrite.of(sql, ranges.writes, ranges.scans, code);
+    ranges.upsert =
+        code.stream().anyMatch(op -> op.is("NoConflict") || op.is("NotExists"))
+            ? WatchedUpsert.of(sql, ranges::writtenTable)
+            : null;
+    ranges.otherRows = new OtherRows(sql, code, ranges.changesStoredRows());
     if (ranges.withPrefixes != null) {
+      ranges.withPrefixes.upsert = ranges.upsert;
+      ranges.withPrefixes.otherRows = ranges.otherRows;
       ranges.withPrefixes.searchedWrite = ranges.searchedWrite;
       ranges.withPrefixes.sequences = ranges.sequences;
       ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
@@ -195,6 +208,60 @@ public final class StatementRanges {
   /** Returns null unless this is an UPDATE or DELETE that can be restricted to its rows. */
   public SearchedWrite searchedWrite() {
     return searchedWrite;
+  }
+
+  private Table writtenTable(String name) {
+    return writes.stream()
+        .map(RowWrite::table)
+        .filter(table -> table.name.equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether the statement may update or delete rows. */
+  public boolean changesStoredRows() {
+    return writes.stream().anyMatch(write -> write.kind() != Kind.INSERT);
+  }
+
+  /**
+   * Whether the values of a stored row alone decide if the statement changes it or makes it a
+   * parent, apart from the clock and random numbers. Of a program that is so only if its
+   * statements cannot steer each other, which a loop around one of them can.
+   */
+  public boolean picksRowsByOwnValues() {
+    if (parts == null) {
+      return otherRows != null && !otherRows.mayDecide();
+    }
+    List<StatementRanges> onTables =
+        parts.values().stream().filter(part -> !part.usesNoTable()).toList();
+    return (onTables.size() == 1 || !changesStoredRows())
+        && onTables.stream().allMatch(StatementRanges::picksRowsByOwnValues);
+  }
+
+  /** Whether the statement writes to a table with a foreign key to this one. */
+  public boolean mayReferTo(String parent) {
+    return writes.stream()
+        .flatMap(write -> write.table().foreignKeys.stream())
+        .anyMatch(key -> key.parent().name.equals(parent));
+  }
+
+  /** Whether the statement inserts into a table with an exclusion constraint. */
+  public boolean insertsUnderExclusion() {
+    return writes.stream()
+        .anyMatch(write -> write.kind() == Kind.INSERT && !write.table().exclusionKeys.isEmpty());
+  }
+
+  /** Returns the {@linkplain ComputedKey computed keys} against which new values are checked. */
+  public List<KeyRange> checkedComputedKeys() {
+    List<KeyRange> keys = new ArrayList<>(0);
+    for (RowWrite write : writes) {
+      for (ComputedKey key : write.table().computedKeys) {
+        if (write.kind() != Kind.DELETE && key.dependsOn(write.rows().columns)) {
+          keys.add(KeyRange.wholeTable(key.index.name));
+        }
+      }
+    }
+    return keys;
   }
 
   /** Whether the statement may call {@code nextval()}. */

@@ -3,6 +3,7 @@ package dev.lockstep.sql.runtime.connection;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.function.ConflictFunction;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;
 import dev.lockstep.sql.runtime.function.FeedFunctions;
@@ -93,6 +94,7 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
   /** Whether a switch of {@link #foreignKeys} has failed, and so may have taken effect or not. */
   private boolean foreignKeysInDoubt;
 
+  private final ConflictWatch conflicts = new ConflictWatch();
   private ReplacedFunctions functions;
   private StatementCache statements;
   private ReusableStatement readRowid;
@@ -184,7 +186,22 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
    */
   @Override
   public PreparedStatement prepare(String sql) throws SQLException {
-    return statements.prepare(sql);
+    return conflicts.prepare(sql, statements);
+  }
+
+  /** Lets a listener watch the upserts that are prepared from now on. */
+  public void watchConflicts(ConflictFunction.Listener listener) throws SQLException {
+    conflicts.start(connection, listener);
+  }
+
+  /** Ends {@link #watchConflicts}. */
+  public void unwatchConflicts() {
+    conflicts.stop();
+  }
+
+  /** See {@link StatementContext#variableUses}. */
+  public long variableUses() {
+    return context.variableUses();
   }
 
   @Override

@@ -42,6 +42,7 @@ public final class StatementContext {
   private RandomKey randomKey;
   private long clockMillis;
   private int clockMicros;
+  private long variableUses;
   private long seed;
   private int transactionIdBits = Long.SIZE;
   private long capturedChanges;
@@ -220,6 +221,7 @@ public final class StatementContext {
 
   /** Returns the statement's current time in UTC, formatted as {@code YYYY-MM-DD HH:MM:SS.SSS}. */
   String isoNow() {
+    variableUses++;
     if (isoNow == null) {
       long second = Math.floorDiv(clockMillis, 1000L);
       int nanos = (int) Math.floorMod(clockMillis, 1000L) * 1_000_000;
@@ -231,6 +233,11 @@ public final class StatementContext {
   /** Returns the three digits that follow {@link #isoNow}, or none if they are zeros. */
   String microDigits() {
     return clockMicros == 0 ? "" : Integer.toString(1_000 + clockMicros).substring(1);
+  }
+
+  /** Returns how often statements have used the clock or random numbers. */
+  public long variableUses() {
+    return variableUses;
   }
 
   void noteClockReader(DateFunction function) {
@@ -261,6 +268,7 @@ public final class StatementContext {
    * seed, which are the same for all statements of a transaction.
    */
   long transactionId() {
+    variableUses++;
     long hash = (seed * 0x9E3779B97F4A7C15L + clockMillis) * 0xBF58476D1CE4E5B9L;
     return hash >>> (Long.SIZE - transactionIdBits);
   }
@@ -317,6 +325,7 @@ public final class StatementContext {
   }
 
   CommandRandom random() {
+    variableUses++;
     return random;
   }
 
