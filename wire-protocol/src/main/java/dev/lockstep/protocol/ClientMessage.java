@@ -42,7 +42,7 @@ public sealed interface ClientMessage extends Message
           case ROLLBACK -> TransactionRequest.Rollback.decode(in);
           case DESCRIBE -> Describe.decode(in);
           case CANCEL -> Cancel.decode(in);
-          case PING -> new Ping();
+          case PING -> Ping.decode(in);
           case GET_STATUS -> new AdminRequest.GetStatus();
           case RESUME -> TransactionRequest.Resume.decode(in);
           case OUTCOME -> SessionRequest.Outcome.decode(in);
@@ -188,6 +188,7 @@ public sealed interface ClientMessage extends Message
    * @param waitsForRows whether a write in autocommit mode waits for the rows that open
    *     transactions at READ COMMITTED have written
    * @param settings the settings that the session has changed
+   * @param locks the locks on which a write in autocommit mode relies
    */
   record Execute(
       SessionId session,
@@ -207,7 +208,8 @@ public sealed interface ClientMessage extends Message
       List<StatementCall> calls,
       boolean fitsAnswer,
       boolean waitsForRows,
-      SessionSettings settings)
+      SessionSettings settings,
+      HeldLocks locks)
       implements ClientMessage {
 
     private static final int BEGINS = 1;
@@ -217,6 +219,7 @@ public sealed interface ClientMessage extends Message
     private static final int READ_ONLY = 1;
     private static final int WAITS_FOR_ROWS = 2;
     private static final int HAS_SETTINGS = 4;
+    private static final int HAS_LOCKS = 8;
 
     public Execute {
       if (transaction == 0 && fitsAnswer) {
@@ -229,6 +232,48 @@ public sealed interface ClientMessage extends Message
       if (calls.isEmpty()) {
         throw new IllegalArgumentException("no statement to execute");
       }
+    }
+
+    /** Creates a request that relies on no locks. */
+    public Execute(
+        SessionId session,
+        long sequence,
+        long transaction,
+        TransactionParameters begin,
+        boolean readOnly,
+        Expectation expectation,
+        GeneratedKeys keys,
+        int fetchSize,
+        long maxRows,
+        int timeoutMillis,
+        Consistency consistency,
+        long appliedIndexMin,
+        int maxStalenessMillis,
+        RowsSeen seen,
+        List<StatementCall> calls,
+        boolean fitsAnswer,
+        boolean waitsForRows,
+        SessionSettings settings) {
+      this(
+          session,
+          sequence,
+          transaction,
+          begin,
+          readOnly,
+          expectation,
+          keys,
+          fetchSize,
+          maxRows,
+          timeoutMillis,
+          consistency,
+          appliedIndexMin,
+          maxStalenessMillis,
+          seen,
+          calls,
+          fitsAnswer,
+          waitsForRows,
+          settings,
+          HeldLocks.NONE);
     }
 
     /** Creates a request without settings. */
@@ -329,10 +374,12 @@ public sealed interface ClientMessage extends Message
       out.writeByte(
           (readOnly ? READ_ONLY : 0)
               | (waitsForRows ? WAITS_FOR_ROWS : 0)
-              | (hasSettings ? HAS_SETTINGS : 0));
+              | (hasSettings ? HAS_SETTINGS : 0)
+              | (locks.isEmpty() ? 0 : HAS_LOCKS));
       if (hasSettings) {
         settings.encode(out);
       }
+      locks.encode(out);
       expectation.encode(out);
       keys.encode(out);
       out.writeVarInt(fetchSize);
@@ -355,12 +402,13 @@ public sealed interface ClientMessage extends Message
       }
       TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
       int access = in.readByte();
-      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS)) != 0) {
+      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS | HAS_LOCKS)) != 0) {
         throw new ProtocolException("unknown flags of a request: " + access);
       }
       boolean readOnly = (access & READ_ONLY) != 0;
       SessionSettings settings =
           (access & HAS_SETTINGS) == 0 ? SessionSettings.NONE : SessionSettings.decode(in);
+      HeldLocks locks = (access & HAS_LOCKS) == 0 ? HeldLocks.NONE : HeldLocks.decode(in);
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
       int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
@@ -389,7 +437,8 @@ public sealed interface ClientMessage extends Message
           calls,
           (flags & FITS_ANSWER) != 0,
           (access & WAITS_FOR_ROWS) != 0,
-          settings);
+          settings,
+          locks);
     }
   }
 
@@ -515,14 +564,38 @@ public sealed interface ClientMessage extends Message
     }
   }
 
-  /** Checks that the node responds. Answered by {@code Done}. */
-  record Ping() implements ClientMessage {
+  /**
+   * Checks that the node responds. Answered by {@code Done}.
+   *
+   * @param transaction 0, or since version 7 the number of a read-write transaction. If that has
+   *     ended, the answer is the failure that its next step would get. It stays idle otherwise
+   */
+  record Ping(long transaction) implements ClientMessage {
+    public Ping() {
+      this(0);
+    }
+
     @Override
     public MessageType type() {
       return MessageType.PING;
     }
 
     @Override
-    public void encode(WireWriter out) {}
+    public void encode(WireWriter out) {
+      if (transaction != 0) {
+        out.writeVarLong(transaction);
+      }
+    }
+
+    static Ping decode(WireReader in) {
+      if (in.remaining() == 0) {
+        return new Ping();
+      }
+      long transaction = in.readNonNegativeLong("transaction");
+      if (transaction == 0) {
+        throw new ProtocolException("a ping names the transaction 0");
+      }
+      return new Ping(transaction);
+    }
   }
 }

@@ -12,8 +12,15 @@ public sealed interface TransactionRequest extends ClientMessage {
   /**
    * Commits a transaction. Like any write, the commit carries a session and a sequence number, so
    * that a retry is not applied twice. Answered by {@code Done}.
+   *
+   * @param locks only sent if there are any
    */
-  record Commit(SessionId session, long sequence, long transaction) implements TransactionRequest {
+  record Commit(SessionId session, long sequence, long transaction, HeldLocks locks)
+      implements TransactionRequest {
+    public Commit(SessionId session, long sequence, long transaction) {
+      this(session, sequence, transaction, HeldLocks.NONE);
+    }
+
     @Override
     public MessageType type() {
       return MessageType.COMMIT;
@@ -24,13 +31,15 @@ public sealed interface TransactionRequest extends ClientMessage {
       session.encode(out);
       out.writeVarLong(sequence);
       out.writeVarLong(transaction);
+      locks.encode(out);
     }
 
     static Commit decode(WireReader in) {
       return new Commit(
           SessionId.decode(in),
           in.readNonNegativeLong("sequence"),
-          in.readNonNegativeLong("transaction"));
+          in.readNonNegativeLong("transaction"),
+          in.remaining() > 0 ? HeldLocks.decode(in) : HeldLocks.NONE);
     }
   }
 

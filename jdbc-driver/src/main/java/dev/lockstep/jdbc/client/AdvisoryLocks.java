@@ -5,6 +5,7 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.protocol.Advisory;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.StatementCall;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import java.util.Set;
 /**
  * A connection's advisory locks. Each is a named lock, which is taken and released by an autocommit
  * write beside the open transaction. The cluster sees a lock once, and this class counts how often
- * and for how long the application holds it. Not thread-safe.
+ * and for how long the application holds it. A key that ends with {@link Advisory#SHARED} stands
+ * for the shared mode. Not thread-safe.
  */
 public final class AdvisoryLocks {
 
@@ -42,15 +44,47 @@ public final class AdvisoryLocks {
   /** The locks that end with the transaction, oldest first. */
   private final List<String> ofTransaction = new ArrayList<>();
 
-  /** When the cluster last showed that it has the session's locks. */
+  /** Whether the database is known to have {@link Advisory#FORMAT}, which it then keeps. */
+  private boolean areChecked;
+
+  /** When the cluster last showed that it has the locks. */
   private long confirmedNanos;
 
   AdvisoryLocks(ClusterClient client) {
     this.client = client;
   }
 
+  boolean holdsAny() {
+    return !ofSession.isEmpty() || !ofTransaction.isEmpty();
+  }
+
   boolean hasLockOfSession() {
     return !ofSession.isEmpty();
+  }
+
+  /**
+   * Whether replicas check the locks of a write. Until an upgrade is complete they cannot, so what
+   * is read under a lock must be certified instead.
+   */
+  public boolean areChecked() {
+    return areChecked;
+  }
+
+  /** Returns the locks that replicas are to check before they store a write. */
+  HeldLocks forWrite() {
+    return areChecked && holdsAny()
+        ? new HeldLocks(keys().stream().map(key -> Advisory.PREFIX + key).toList())
+        : HeldLocks.NONE;
+  }
+
+  private List<String> keys() {
+    Set<String> keys = new LinkedHashSet<>(ofSession.keySet());
+    keys.addAll(ofTransaction);
+    return List.copyOf(keys);
+  }
+
+  private void learnFormat(int timeoutMillis) throws SQLException {
+    areChecked = areChecked || client.agreedFormat(timeoutMillis) >= Advisory.FORMAT;
   }
 
   /** Returns a mark for {@link #releaseSince}, which is 0 when a transaction begins. */
@@ -66,11 +100,16 @@ public final class AdvisoryLocks {
    */
   public boolean lock(String key, boolean endsWithTransaction, int waitMillis, int timeoutMillis)
       throws SQLException {
+    learnFormat(timeoutMillis);
+    if (!areChecked && key.endsWith(Advisory.SHARED)) {
+      throw DriverSqlState.NOT_SUPPORTED.exception(
+          "shared advisory locks are available when all members run a version that has them");
+    }
     if (!holds(key) && !acquire(key, waitMillis, timeoutMillis)) {
       return false;
     }
+    confirmedNanos = holdsAny() ? confirmedNanos : System.nanoTime();
     if (!endsWithTransaction) {
-      confirmedNanos = ofSession.isEmpty() ? System.nanoTime() : confirmedNanos;
       ofSession.merge(key, 1, Integer::sum);
     } else if (!ofTransaction.contains(key)) {
       ofTransaction.add(key);
@@ -79,7 +118,7 @@ public final class AdvisoryLocks {
   }
 
   /**
-   * Closes the connection if a lock of the session has expired and gone to another. In PostgreSQL a
+   * Closes the connection if a lock has expired and gone to another. In PostgreSQL a
    * live connection is the proof of its locks, and applications elect their leaders by that. Asks
    * the cluster at most twice in a lease.
    *
@@ -87,15 +126,20 @@ public final class AdvisoryLocks {
    */
   public void confirm(int timeoutMillis) throws SQLException {
     long now = System.nanoTime();
-    if (ofSession.isEmpty() || now - confirmedNanos < LockLeases.shared().halfLeaseNanos()) {
+    if (!holdsAny() || now - confirmedNanos < LockLeases.shared().halfLeaseNanos()) {
       return;
     }
-    if (!areDone(IS_HELD, 2, List.copyOf(ofSession.keySet()), timeoutMillis)) {
-      client.close();
-      throw DriverSqlState.CONNECTION_FAILED.exception(
-          "an advisory lock of this session has expired, so the connection is closed");
+    if (!areDone(IS_HELD, 2, keys(), timeoutMillis)) {
+      throw expired();
     }
     confirmedNanos = now;
+    learnFormat(timeoutMillis);
+  }
+
+  private SQLException expired() {
+    client.close();
+    return DriverSqlState.CONNECTION_FAILED.exception(
+        "an advisory lock of this session has expired, so the connection is closed");
   }
 
   private boolean holds(String key) {
@@ -104,7 +148,7 @@ public final class AdvisoryLocks {
 
   private boolean acquire(String key, int waitMillis, int timeoutMillis) throws SQLException {
     int limit = waitMillis;
-    if (limit == NO_LIMIT && (client.isInTransaction() || hasLockOfSession())) {
+    if (limit == NO_LIMIT && (client.isInTransaction() || holdsAny())) {
       // The leader finds no cycle that includes a row lock, so a session that may be in one gives
       // up.
       limit = client.options().transaction().turnMillisMax();
@@ -113,8 +157,7 @@ public final class AdvisoryLocks {
     try {
       boolean locked;
       do {
-        locked =
-            isDone("SELECT lockstep_lock(?, ?)", timeoutMillis, Advisory.PREFIX + key, seconds);
+        locked = isGranted(key, seconds, timeoutMillis);
       } while (!locked && limit == NO_LIMIT);
       return locked;
     } catch (SQLException e) {
@@ -127,20 +170,41 @@ public final class AdvisoryLocks {
     }
   }
 
+  private boolean isGranted(String key, double seconds, int timeoutMillis) throws SQLException {
+    try {
+      return isDone(Advisory.LOCK, timeoutMillis, Advisory.PREFIX + key, seconds);
+    } catch (SQLException e) {
+      if (key.endsWith(Advisory.SHARED)
+          && DriverSqlState.LOCK_NOT_AVAILABLE.code().equals(e.getSQLState())) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   /** Releases one hold of the session. Returns false if it had none, or the lock has expired. */
   public boolean unlock(String key) throws SQLException {
     if (!ofSession.containsKey(key)) {
       return false;
     }
     ofSession.compute(key, (same, count) -> count == 1 ? null : count - 1);
-    return release(List.of(key));
+    return releaseEarly(List.of(key));
   }
 
   /** Releases all holds of the session, but none of the transaction. */
   public void unlockAll() throws SQLException {
     Set<String> keys = new LinkedHashSet<>(ofSession.keySet());
     ofSession.clear();
-    release(keys);
+    releaseEarly(keys);
+  }
+
+  /** The commit cannot check a released lock, so a transaction must not outlive its loss. */
+  private boolean releaseEarly(Collection<String> keys) throws SQLException {
+    boolean wereHeld = release(keys);
+    if (!wereHeld && client.isTransactionAlive()) {
+      throw expired();
+    }
+    return wereHeld;
   }
 
   /**
@@ -210,7 +274,7 @@ public final class AdvisoryLocks {
     ExecutionRequest request =
         new ExecutionRequest(
             false, Expectation.ROWS, GeneratedKeys.NONE, 0, 0, timeoutMillis, List.of(call));
-    return Arrays.stream(client.executeAtNode(request, false).firstRow())
+    return Arrays.stream(client.executeAtNode(request, false, HeldLocks.NONE).firstRow())
         .allMatch(Long.valueOf(1)::equals);
   }
 }

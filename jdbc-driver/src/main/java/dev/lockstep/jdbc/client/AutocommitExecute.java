@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.RowsSeen;
 import java.sql.SQLException;
 
@@ -19,15 +20,18 @@ final class AutocommitExecute extends Write {
   private final ClientState state;
   private final ExecutionRequest request;
   private final ClientOptions options;
+  private final HeldLocks locks;
 
   /** Whether the attempts carry the read-only flag although the application may write. */
   private boolean presumedQuery;
 
-  AutocommitExecute(ClientState state, ExecutionRequest request, ClientOptions options) {
+  AutocommitExecute(
+      ClientState state, ExecutionRequest request, ClientOptions options, HeldLocks locks) {
     super(state);
     this.state = state;
     this.request = request;
     this.options = options;
+    this.locks = locks;
     this.presumedQuery =
         !request.readOnly() && request.looksLikeQuery() && !state.isWritingQuery(request);
   }
@@ -35,8 +39,8 @@ final class AutocommitExecute extends Write {
   @Override
   ClientMessage attempt(Link link, int timeoutMillis) {
     return presumedQuery
-        ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE)
-        : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE);
+        ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks)
+        : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +57,7 @@ final class ClientState {
   AtomicLong replicaFloor;
 
   private final Cluster cluster;
+  private final BooleanSupplier holdsAdvisoryLock;
 
   /**
    * The queries that have returned a large result, keyed by their SQL. The value is true if the
@@ -69,8 +71,18 @@ final class ClientState {
   /** The highest log index seen in any response. */
   private long appliedIndex;
 
-  ClientState(Cluster cluster) {
+  ClientState(Cluster cluster, BooleanSupplier holdsAdvisoryLock) {
     this.cluster = cluster;
+    this.holdsAdvisoryLock = holdsAdvisoryLock;
+  }
+
+  /**
+   * Returns how fresh a read must be. Under an advisory lock, it must at least see the entry that
+   * took the lock, and with it all that the previous holder committed.
+   */
+  ReadConsistency consistency(ReadConsistency configured) {
+    boolean mayLag = configured == ReadConsistency.BOUNDED || configured == ReadConsistency.LOCAL;
+    return mayLag && holdsAdvisoryLock.getAsBoolean() ? ReadConsistency.SESSION : configured;
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.lockstep.jdbc.link.ReadTarget;
 import dev.lockstep.jdbc.spi.LocalReplica;
 import dev.lockstep.protocol.AdminRequest;
 import dev.lockstep.protocol.AdminResponse;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
@@ -27,6 +28,7 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,7 +82,7 @@ public final class ClusterClient implements AutoCloseable {
         sharesCluster
             ? Clusters.acquire(options.seeds(), options.database())
             : new Cluster(options.seeds());
-    this.state = new ClientState(cluster);
+    this.state = new ClientState(cluster, advisoryLocks::holdsAny);
     this.links = new Links(options, cluster);
     this.sender = new RequestSender(options, state, links, this::abort);
     this.transactions = new TransactionRunner(this, state, links, sender);
@@ -191,16 +193,27 @@ public final class ClusterClient implements AutoCloseable {
       if (local != null) {
         return local;
       }
-      Execution execution = executeAtNode(request, follower);
+      Execution execution = executeAtNode(request, follower, advisoryLocks.forWrite());
       state.namedLocks.executed(request, execution);
       return execution;
+    } catch (SQLException e) {
+      throw closeIfLockIsLost(e);
     } finally {
       lock.unlock();
     }
   }
 
+  /** As in PostgreSQL, a connection does not outlive its advisory locks. */
+  private SQLException closeIfLockIsLost(SQLException error) {
+    if (error.getErrorCode() == HeldLocks.LOST) {
+      close();
+    }
+    return error;
+  }
+
   /** Sends a request in autocommit mode. An open transaction is not affected. */
-  Execution executeAtNode(ExecutionRequest request, boolean follower) throws SQLException {
+  Execution executeAtNode(ExecutionRequest request, boolean follower, HeldLocks locks)
+      throws SQLException {
     lock.lock();
     try {
       checkOpen();
@@ -209,7 +222,7 @@ public final class ClusterClient implements AutoCloseable {
               request,
               () ->
                   sender.exchange(
-                      new AutocommitExecute(state, request, options),
+                      new AutocommitExecute(state, request, options, locks),
                       request.timeoutMillis(),
                       follower));
       if (request.namesLocks() && !state.session.isNone()) {
@@ -264,6 +277,8 @@ public final class ClusterClient implements AutoCloseable {
     try {
       checkOpen();
       transactions.commit();
+    } catch (SQLException e) {
+      throw closeIfLockIsLost(e);
     } finally {
       state.transaction = null;
       lock.unlock();
@@ -472,20 +487,28 @@ public final class ClusterClient implements AutoCloseable {
    * Returns the names of the cluster's databases, beginning with the first. Starts no transaction.
    */
   public List<String> databases() throws SQLException {
+    Map<String, String> status = status(0, options.readTarget() != ReadTarget.PRIMARY);
+    return List.of(status.getOrDefault("database.names", options.database()).split(" "));
+  }
+
+  /** Returns the database's data format, or 0 if the leader is too old to tell this user. */
+  int agreedFormat(int timeoutMillis) throws SQLException {
+    return Integer.parseInt(status(timeoutMillis, false).getOrDefault("format.agreed", "0"));
+  }
+
+  private Map<String, String> status(int timeoutMillis, boolean follower) throws SQLException {
     lock.lock();
     try {
       checkOpen();
       ServerMessage answer =
           sender
               .exchange(
-                  new IdempotentRequest(new AdminRequest.GetStatus()),
-                  0,
-                  options.readTarget() != ReadTarget.PRIMARY)
+                  new IdempotentRequest(new AdminRequest.GetStatus()), timeoutMillis, follower)
               .message();
       if (!(answer instanceof AdminResponse.StatusReport status)) {
         throw RequestSender.unexpected(answer);
       }
-      return List.of(status.values().getOrDefault("database.names", options.database()).split(" "));
+      return status.values();
     } finally {
       lock.unlock();
     }

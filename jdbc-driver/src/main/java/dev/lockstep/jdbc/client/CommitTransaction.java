@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.error.DriverLog;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionRequest;
 import dev.lockstep.protocol.TransactionRequest;
@@ -38,6 +39,7 @@ final class CommitTransaction extends Write {
 
   private final ClientState state;
   private final Transaction transaction;
+  private final HeldLocks locks;
   private Phase phase = Phase.COMMIT;
 
   /**
@@ -46,10 +48,11 @@ final class CommitTransaction extends Write {
    */
   private boolean notAppliedSoFar;
 
-  CommitTransaction(ClientState state, Transaction transaction) {
+  CommitTransaction(ClientState state, Transaction transaction, HeldLocks locks) {
     super(state);
     this.state = state;
     this.transaction = transaction;
+    this.locks = locks;
   }
 
   @Override
@@ -66,7 +69,7 @@ final class CommitTransaction extends Write {
       return transaction.resume(0);
     }
     phase = Phase.COMMIT;
-    return new TransactionRequest.Commit(state.session, sequence(), transaction.number());
+    return new TransactionRequest.Commit(state.session, sequence(), transaction.number(), locks);
   }
 
   @Override

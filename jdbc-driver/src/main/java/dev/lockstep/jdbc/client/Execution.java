@@ -79,7 +79,13 @@ public final class Execution {
   /** Returns one row, for a query that the driver answered itself. */
   public static Execution ofRow(
       ExecutionRequest request, List<Column> columns, Object[] row, String warning) {
-    RowSet rows = new RowSet(false, columns, RowBatch.of(List.<Object[]>of(row)), 0);
+    return ofRows(request, columns, List.<Object[]>of(row), warning);
+  }
+
+  /** Returns rows that the driver has computed itself. */
+  public static Execution ofRows(
+      ExecutionRequest request, List<Column> columns, List<Object[]> values, String warning) {
+    RowSet rows = new RowSet(false, columns, RowBatch.of(values), 0);
     return new Execution(
         request,
         new Executed(0, false, List.of(StatementResult.ofRows(rows)), warning),

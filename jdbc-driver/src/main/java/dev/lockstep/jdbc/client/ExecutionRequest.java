@@ -5,6 +5,7 @@ import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.SessionSettings;
@@ -58,8 +59,9 @@ public record ExecutionRequest(
       long sequence,
       int timeoutMillisLeft,
       ClientOptions options,
-      RowsSeen seen) {
-    return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false);
+      RowsSeen seen,
+      HeldLocks locks) {
+    return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false, locks);
   }
 
   /**
@@ -81,7 +83,8 @@ public record ExecutionRequest(
         timeoutMillisLeft,
         options,
         seen,
-        fitsAnswer);
+        fitsAnswer,
+        HeldLocks.NONE);
   }
 
   /** Builds the message that continues an early read, whatever has become of its transaction. */
@@ -92,7 +95,15 @@ public record ExecutionRequest(
       ClientOptions options,
       RowsSeen seen) {
     return message(
-        state, 0, reader.number(), reader.parameters(), timeoutMillisLeft, options, seen, false);
+        state,
+        0,
+        reader.number(),
+        reader.parameters(),
+        timeoutMillisLeft,
+        options,
+        seen,
+        false,
+        HeldLocks.NONE);
   }
 
   private Execute message(
@@ -103,7 +114,8 @@ public record ExecutionRequest(
       int timeoutMillisLeft,
       ClientOptions options,
       RowsSeen seen,
-      boolean fitsAnswer) {
+      boolean fitsAnswer,
+      HeldLocks locks) {
     return new Execute(
         state.session,
         sequence,
@@ -115,14 +127,15 @@ public record ExecutionRequest(
         fetchSize,
         maxRows,
         timeoutMillisLeft,
-        options.consistency().atNode(),
+        state.consistency(options.consistency()).atNode(),
         state.readFloor(options.consistency()),
         options.maxStalenessMillis(),
         seen,
         calls,
         fitsAnswer,
         transaction == 0 && !readOnly && waitsForRows(state, options),
-        settings);
+        settings,
+        locks);
   }
 
   private static boolean waitsForRows(ClientState state, ClientOptions options) {
@@ -223,7 +236,7 @@ public record ExecutionRequest(
   }
 
   /** Returns a copy with a different fetch size, row limit and timeout. */
-  ExecutionRequest limited(int firstRows, long rows, int millis) {
+  public ExecutionRequest limited(int firstRows, long rows, int millis) {
     return new ExecutionRequest(
         readOnly, expectation, keys, firstRows, rows, millis, calls, settings);
   }

@@ -202,7 +202,7 @@ final class ReplicaReads {
   }
 
   private long floor() {
-    return switch (consistency) {
+    return switch (state.consistency(consistency)) {
       case PROCESS, LINEARIZABLE -> shared.floor().get();
       case SESSION -> sessionFloor;
       case BOUNDED, LOCAL -> 0;

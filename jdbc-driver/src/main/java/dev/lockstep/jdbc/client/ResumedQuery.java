@@ -3,6 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.RowsSeen;
 
 /**
@@ -35,6 +36,6 @@ final class ResumedQuery extends Operation {
   ClientMessage message(Link link, int timeoutMillis) {
     return earlyIn != null && seen.count() > 0
         ? request.restOfEarlyRead(state, earlyIn, timeoutMillis, options, seen)
-        : request.message(state, 0, timeoutMillis, options, seen);
+        : request.message(state, 0, timeoutMillis, options, seen, HeldLocks.NONE);
   }
 }

@@ -440,7 +440,7 @@ final class Transaction {
         clock,
         seed,
         timeoutMillis,
-        options.consistency().atNode(),
+        state.consistency(options.consistency()).atNode(),
         state.readFloor(options.consistency()),
         options.maxStalenessMillis(),
         script.steps());

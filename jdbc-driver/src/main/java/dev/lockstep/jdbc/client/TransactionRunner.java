@@ -41,9 +41,11 @@ final class TransactionRunner {
   Execution execute(ExecutionRequest request, boolean follower) throws SQLException {
     boolean first = state.transaction == null;
     if (first) {
-      // A named lock can expire unnoticed, so what is read under it must be certified.
-      boolean holdsLock = state.namedLocks.holdsAny() || client.advisoryLocks().hasLockOfSession();
-      Isolation level = holdsLock ? Isolation.SERIALIZABLE : state.isolation;
+      // A lock that the commit does not check can expire unnoticed.
+      AdvisoryLocks advisory = client.advisoryLocks();
+      boolean certifies =
+          state.namedLocks.holdsAny() || (advisory.hasLockOfSession() && !advisory.areChecked());
+      Isolation level = certifies ? Isolation.SERIALIZABLE : state.isolation;
       state.transaction = new Transaction(state, options, request, level);
     }
     Transaction transaction = state.transaction;
@@ -176,7 +178,9 @@ final class TransactionRunner {
 
   private ServerMessage commit(Transaction transaction) throws SQLException {
     try {
-      return sender.exchange(new CommitTransaction(state, transaction), 0, false).message();
+      Operation commit =
+          new CommitTransaction(state, transaction, client.advisoryLocks().forWrite());
+      return sender.exchange(commit, 0, false).message();
     } catch (SQLException e) {
       try {
         if (!client.isClosed()) {

@@ -24,9 +24,14 @@ final class SessionArguments {
   static String query(Call call) {
     StringJoiner query = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT 1");
     for (int i = 0; i < call.arguments().size(); i++) {
-      query.add("CAST(" + call.arguments().get(i) + " AS " + typeOf(call, i) + ")");
+      query.add(cast(call, i));
     }
     return query.toString();
+  }
+
+  /** Returns the expression for one value. */
+  static String cast(Call call, int index) {
+    return "CAST(" + call.arguments().get(index) + " AS " + typeOf(call, index) + ")";
   }
 
   /**

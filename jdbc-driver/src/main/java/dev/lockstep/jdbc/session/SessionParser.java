@@ -44,7 +44,16 @@ final class SessionParser {
   static SessionStatement parse(String sql, List<DriverSqlToken> tokens) {
     SessionParser parser = new SessionParser(sql, tokens);
     SessionStatement statement = parser.statement();
-    return parser.position == tokens.size() ? statement : null;
+    return statement != null && parser.position == tokens.size()
+        ? statement
+        : RowCallsParser.parse(sql, tokens);
+  }
+
+  /** Parses tokens that are one call, perhaps with a cast and a label. */
+  static Call parseColumn(String sql, List<DriverSqlToken> tokens) {
+    SessionParser parser = new SessionParser(sql, tokens);
+    Call call = parser.labelled(parser.column());
+    return parser.position == tokens.size() ? call : null;
   }
 
   private SessionStatement statement() {

@@ -1,7 +1,6 @@
 package dev.lockstep.jdbc.session;
 
 import dev.lockstep.jdbc.cache.SqlTraits;
-import dev.lockstep.jdbc.client.AdvisoryLocks;
 import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.ExecutionRequest;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Executes a connection's {@link SessionStatement}s, also within scripts. Not thread-safe. */
 final class SessionRunner {
@@ -49,9 +47,6 @@ final class SessionRunner {
 
   private static final Pattern NAME =
       Pattern.compile("[\\p{L}_][\\p{L}\\w$]*(\\.[\\p{L}_][\\p{L}\\w$]*)*");
-
-  /** Makes the rest of a transaction at READ COMMITTED certified, since a lock can expire. */
-  private static final StatementCall CERTIFY = new StatementCall("SELECT 1 FOR SHARE");
 
   private final SessionTransactions transactions;
   private final ClusterClient client;
@@ -197,6 +192,13 @@ final class SessionRunner {
     if (statement instanceof SessionStatement.Calls select) {
       checkResults(request, 1);
       return select(request, select.calls());
+    } else if (statement instanceof SessionStatement.RowCalls select) {
+      checkResults(request, 1);
+      try {
+        return advisoryCalls(request, new ArrayList<>()).select(select);
+      } finally {
+        endStatement();
+      }
     }
     checkResults(request, 0);
     if (statement instanceof Assignment set) {
@@ -271,6 +273,7 @@ final class SessionRunner {
         shareOut(request, calls.stream().map(SessionArguments::query).toList());
     List<Column> columns = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
+    AdvisoryCalls advisory = advisoryCalls(request, warnings);
     Object[] row = new Object[calls.size()];
     try {
       for (int i = 0; i < row.length; i++) {
@@ -280,16 +283,25 @@ final class SessionRunner {
         Object result =
             call.function() == Function.SET_CONFIG
                 ? setConfig(request, arguments, warnings)
-                : lock(request, call.function(), arguments, warnings);
+                : advisory.call(call.function(), Arrays.asList(arguments));
         row[i] = call.cell(result);
         columns.add(call.column());
       }
     } finally {
-      if (!transactions.isTransactional()) {
-        client.advisoryLocks().releaseSince(0);
-      }
+      endStatement();
     }
     return Execution.ofRow(request, columns, row, String.join("; ", warnings));
+  }
+
+  private AdvisoryCalls advisoryCalls(ExecutionRequest request, List<String> warnings) {
+    return new AdvisoryCalls(transactions, client, withSettings(request), warnings);
+  }
+
+  /** In autocommit mode, the locks of a transaction end with the statement. */
+  private void endStatement() {
+    if (!transactions.isTransactional()) {
+      client.advisoryLocks().releaseSince(0);
+    }
   }
 
   private Object[] query(ExecutionRequest request, StatementCall query) throws SQLException {
@@ -314,65 +326,5 @@ final class SessionRunner {
       return Objects.requireNonNullElse(shown, "");
     }
     return query(request, new StatementCall("SELECT current_setting('" + name + "', TRUE)"))[0];
-  }
-
-  /** Returns a boolean, or an empty text for no result. A key that is NULL gives null. */
-  private Object lock(
-      ExecutionRequest request, Function function, Object[] arguments, List<String> warnings)
-      throws SQLException {
-    if (Arrays.asList(arguments).contains(null)) {
-      return null;
-    }
-    String key = Arrays.stream(arguments).map(String::valueOf).collect(Collectors.joining(","));
-    AdvisoryLocks locks = client.advisoryLocks();
-    if (function == Function.PG_ADVISORY_UNLOCK_ALL) {
-      locks.unlockAll();
-      return "";
-    } else if (function == Function.PG_ADVISORY_UNLOCK) {
-      boolean wasHeld = locks.unlock(key);
-      if (!wasHeld) {
-        warnings.add("you don't own a lock of type ExclusiveLock");
-      }
-      return wasHeld;
-    } else if (function.returnsBoolean()) {
-      return take(request, key, function == Function.PG_TRY_ADVISORY_XACT_LOCK, 0);
-    }
-    int limit = session.changed().lockTimeoutMillis();
-    int waitMillis = limit == 0 ? AdvisoryLocks.NO_LIMIT : limit;
-    if (!take(request, key, function == Function.PG_ADVISORY_XACT_LOCK, waitMillis)) {
-      throw DriverSqlState.LOCK_NOT_AVAILABLE.exception(
-          "canceling statement due to lock timeout: another session has the advisory lock " + key);
-    }
-    return "";
-  }
-
-  private boolean take(
-      ExecutionRequest request, String key, boolean endsWithTransaction, int waitMillis)
-      throws SQLException {
-    AdvisoryLocks locks = client.advisoryLocks();
-    // A transaction that begins under a lock of the session is certified anyway.
-    boolean certifies =
-        endsWithTransaction ? transactions.isTransactional() : client.isInTransaction();
-    int timeoutMillis = withSettings(request).timeoutMillis();
-    try {
-      if (!locks.lock(key, endsWithTransaction, waitMillis, timeoutMillis)) {
-        return false;
-      }
-    } catch (SQLException e) {
-      // A deadlock has ended the transaction, and the others wait for its locks.
-      session.followConflict();
-      throw e;
-    }
-    try {
-      if (certifies) {
-        query(request, CERTIFY);
-      }
-      return true;
-    } catch (SQLException e) {
-      if (!endsWithTransaction && !client.isClosed()) {
-        locks.unlock(key);
-      }
-      throw e;
-    }
   }
 }

@@ -28,6 +28,22 @@ sealed interface SessionStatement {
   record Calls(List<Call> calls) implements SessionStatement {}
 
   /**
+   * A query that calls advisory functions for each of its rows; see {@link RowCallsParser}.
+   *
+   * @param pieces the whole text, cut into pieces
+   * @param query the indexes of the pieces that form the node's query, which gives the arguments
+   * @param calls in the order of their columns
+   * @param filters whether the only call is a condition, and not a column
+   * @param limit the index of the piece with the LIMIT that the driver applies, or -1
+   */
+  record RowCalls(
+      List<Fragment> pieces, List<Integer> query, List<Call> calls, boolean filters, int limit)
+      implements SessionStatement {}
+
+  /** A piece of a text, and what stands for it in the node's query, with the same parameters. */
+  record Fragment(String written, String sent) {}
+
+  /**
    * One call, and the column that it gives.
    *
    * @param arguments the SQL of each argument
@@ -71,6 +87,11 @@ sealed interface SessionStatement {
     PG_ADVISORY_XACT_LOCK(1, 2),
     PG_TRY_ADVISORY_XACT_LOCK(1, 2),
     PG_ADVISORY_UNLOCK(1, 2),
+    PG_ADVISORY_LOCK_SHARED(1, 2),
+    PG_TRY_ADVISORY_LOCK_SHARED(1, 2),
+    PG_ADVISORY_XACT_LOCK_SHARED(1, 2),
+    PG_TRY_ADVISORY_XACT_LOCK_SHARED(1, 2),
+    PG_ADVISORY_UNLOCK_SHARED(1, 2),
     PG_ADVISORY_UNLOCK_ALL(0, 0);
 
     private final int argumentsMin;
@@ -86,9 +107,19 @@ sealed interface SessionStatement {
     }
 
     boolean returnsBoolean() {
-      return this == PG_TRY_ADVISORY_LOCK
-          || this == PG_TRY_ADVISORY_XACT_LOCK
-          || this == PG_ADVISORY_UNLOCK;
+      return name().contains("_TRY_") || unlocksOne();
+    }
+
+    boolean unlocksOne() {
+      return this == PG_ADVISORY_UNLOCK || this == PG_ADVISORY_UNLOCK_SHARED;
+    }
+
+    boolean endsWithTransaction() {
+      return name().contains("_XACT_");
+    }
+
+    boolean isShared() {
+      return name().endsWith("_SHARED");
     }
   }
 }

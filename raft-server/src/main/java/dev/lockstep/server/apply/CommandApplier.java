@@ -253,6 +253,7 @@ final class CommandApplier {
         connection.feeds().trim(trim.feed(), trim.position());
         yield Done.INSTANCE;
       }
+      case NOTE_LOCK_HOLDERS -> Done.INSTANCE;
       case BUILD_INDEX -> buildIndex(pending);
       case SET_CLOCK -> {
         sessions.clockWentBack(clock);
@@ -404,7 +405,8 @@ final class CommandApplier {
     if (session == null
         || sequence <= session.lastSequence()
         || !session.values().equals(inPlace.before())
-        || hasOutdatedTriggers(pending.command())) {
+        || hasOutdatedTriggers(pending.command())
+        || lockCalls.refusal(session, pending.command().locks()) != null) {
       throw new RetryBatch();
     }
     inPlace.result().encode(encoded);
@@ -462,6 +464,10 @@ final class CommandApplier {
       PendingCommand pending, ScriptContext script, Session session, long clock)
       throws SQLException, TransactionAbortedException, RetryBatch, BudgetExceeded {
     Command command = pending.command();
+    Failed lostLock = lockCalls.refusal(session, command.locks());
+    if (lostLock != null) {
+      return lostLock;
+    }
     if (hasOutdatedTriggers(command)) {
       return new OverBudget(0);
     }
@@ -514,7 +520,8 @@ final class CommandApplier {
         session,
         clock,
         command.waitsForLock(),
-        connection.hasAgreedOn(FirstFormat.NAMED_LOCK_LIMIT));
+        connection.hasAgreedOn(FirstFormat.NAMED_LOCK_LIMIT),
+        connection.hasAgreedOn(FirstFormat.HELD_LOCKS));
     try {
       return lockCalls.end(runner.runCommand(command.statements(), script, RESULT_BYTES_MAX));
     } finally {

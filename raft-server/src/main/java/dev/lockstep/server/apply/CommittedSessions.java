@@ -56,6 +56,11 @@ public final class CommittedSessions {
     return sessions.locks().holderOf(name);
   }
 
+  /** Returns the sessions that share an advisory lock as of the last commit. */
+  public Set<SessionId> lockSharers(String name) {
+    return sessions.locks().sharersOf(name);
+  }
+
   /** Returns a session's committed values of last_insert_rowid(), changes() and total_changes(). */
   public SessionValues valuesOf(SessionId id) {
     Session session = sessions.committed(id);

@@ -13,6 +13,7 @@ final class NodeReports {
           "database",
           "database.first",
           "database.names",
+          "format.agreed",
           "role",
           "leader",
           "term",

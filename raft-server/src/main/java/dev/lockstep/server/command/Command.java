@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
@@ -28,7 +29,8 @@ public sealed interface Command
         UploadPart,
         RestoreUpload,
         BuildIndex,
-        FoundDatabase {
+        FoundDatabase,
+        NoteLockHolders {
 
   /**
    * The newest log format that this code can read. The cluster switches to a format once all
@@ -65,6 +67,11 @@ public sealed interface Command
    */
   default int triggerDigest() {
     return 0;
+  }
+
+  /** Returns the named locks without which the command's session must not write. */
+  default HeldLocks locks() {
+    return HeldLocks.NONE;
   }
 
   CommandType type();
@@ -147,7 +154,7 @@ public sealed interface Command
           case OPEN_SESSION -> OpenSession.decode(database, in);
           case RENEW_SESSION -> RenewSession.decode(database, in);
           case CLOSE_SESSION -> CloseSession.decode(database, in);
-          case EXECUTE -> ExecuteCommand.decode(database, in);
+          case EXECUTE -> ExecuteCommand.decode(database, version, in);
           case TRANSACTION -> TransactionCommand.decode(database, version, in);
           case CHECKPOINT -> Checkpoint.decode(database, in);
           case FIX_CONTENT -> FixContent.decode(database, in);
@@ -161,6 +168,7 @@ public sealed interface Command
           case UPLOAD_PART -> UploadPart.decode(database, in);
           case BUILD_INDEX -> BuildIndex.decode(database, in);
           case FOUND_DATABASE -> FoundDatabase.decode(database, version, in);
+          case NOTE_LOCK_HOLDERS -> NoteLockHolders.decode(database, in);
           case RESTORE_UPLOAD -> RestoreUpload.decode(database, in);
         };
     in.expectEnd();

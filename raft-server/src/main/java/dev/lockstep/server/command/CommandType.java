@@ -24,7 +24,8 @@ public enum CommandType {
   UPLOAD_PART(15),
   RESTORE_UPLOAD(16),
   BUILD_INDEX(17),
-  FOUND_DATABASE(18);
+  FOUND_DATABASE(18),
+  NOTE_LOCK_HOLDERS(19);
 
   private static final CommandType[] VALUES = values();
 

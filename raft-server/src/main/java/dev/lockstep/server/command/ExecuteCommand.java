@@ -1,5 +1,6 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
@@ -24,6 +25,7 @@ import java.util.List;
  *     the default. From format 4 on, it is the fuel of programs
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
+ * @param locks see {@link Command#locks}
  */
 public record ExecuteCommand(
     String database,
@@ -36,13 +38,15 @@ public record ExecuteCommand(
     long operationsMax,
     boolean foreignKeys,
     List<StatementCommand> statements,
-    int triggerDigest)
+    int triggerDigest,
+    HeldLocks locks)
     implements Command {
   private static final int PRIMES_SESSION = 1;
   private static final int WAITS_FOR_LOCK = 2;
   private static final int HAS_BUDGET = 4;
   private static final int FOREIGN_KEYS_OFF = 8;
   private static final int HAS_TRIGGER_DIGEST = 16;
+  private static final int HAS_LOCKS = 32;
 
   public ExecuteCommand {
     statements = List.copyOf(statements);
@@ -70,7 +74,8 @@ public record ExecuteCommand(
         operationsMax,
         foreignKeys,
         statements,
-        0);
+        0,
+        HeldLocks.NONE);
   }
 
   public ExecuteCommand(
@@ -118,7 +123,8 @@ public record ExecuteCommand(
         newOperationsMax,
         foreignKeys,
         statements,
-        triggerDigest);
+        triggerDigest,
+        locks);
   }
 
   public ExecuteCommand withStatements(List<StatementCommand> others) {
@@ -133,7 +139,8 @@ public record ExecuteCommand(
         operationsMax,
         foreignKeys,
         others,
-        triggerDigest);
+        triggerDigest,
+        locks);
   }
 
   /** Returns a copy that carries the given hash of the database's triggers and views. */
@@ -149,7 +156,8 @@ public record ExecuteCommand(
         operationsMax,
         foreignKeys,
         statements,
-        digest);
+        digest,
+        locks);
   }
 
   @Override
@@ -169,6 +177,9 @@ public record ExecuteCommand(
 
   @Override
   public int entryFormat() {
+    if (!locks.isEmpty()) {
+      return FirstFormat.HELD_LOCKS;
+    }
     if (ClockValue.micros(clock) != 0) {
       return FirstFormat.MICROSECONDS;
     }
@@ -189,7 +200,8 @@ public record ExecuteCommand(
             | (waitsForLock ? WAITS_FOR_LOCK : 0)
             | (operationsMax > 0 ? HAS_BUDGET : 0)
             | (foreignKeys ? 0 : FOREIGN_KEYS_OFF)
-            | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0));
+            | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0)
+            | (locks.isEmpty() ? 0 : HAS_LOCKS));
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
     }
@@ -197,9 +209,10 @@ public record ExecuteCommand(
     if (triggerDigest != 0) {
       out.writeInt(triggerDigest);
     }
+    locks.encode(out);
   }
 
-  static ExecuteCommand decode(String database, WireReader in) {
+  static ExecuteCommand decode(String database, int entryFormat, WireReader in) {
     SessionId session = SessionId.decode(in);
     long sequence = in.readVarLong();
     long clock = in.readVarLong();
@@ -210,7 +223,8 @@ public record ExecuteCommand(
                 | WAITS_FOR_LOCK
                 | HAS_BUDGET
                 | FOREIGN_KEYS_OFF
-                | HAS_TRIGGER_DIGEST))
+                | HAS_TRIGGER_DIGEST
+                | (entryFormat < FirstFormat.HELD_LOCKS ? 0 : HAS_LOCKS)))
         != 0) {
       throw new ProtocolException("unknown flags of a command: " + flags);
     }
@@ -225,7 +239,8 @@ public record ExecuteCommand(
         (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0,
         (flags & FOREIGN_KEYS_OFF) == 0,
         decodeStatements(in),
-        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0);
+        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0,
+        (flags & HAS_LOCKS) != 0 ? HeldLocks.decode(in) : HeldLocks.NONE);
   }
 
   static void encodeStatements(WireWriter out, List<StatementCommand> statements) {

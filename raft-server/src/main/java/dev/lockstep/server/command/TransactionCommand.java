@@ -1,6 +1,7 @@
 package dev.lockstep.server.command;
 
 import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
@@ -27,6 +28,7 @@ import java.util.List;
  * @param triggerDigest see {@link Command#triggerDigest}
  * @param answer the entry's result if it commits. That is {@code Done}, unless the leader has run
  *     an autocommit request as this transaction
+ * @param locks see {@link Command#locks}
  */
 public record TransactionCommand(
     String database,
@@ -39,7 +41,8 @@ public record TransactionCommand(
     boolean foreignKeys,
     List<Step> steps,
     int triggerDigest,
-    CommandResult answer)
+    CommandResult answer,
+    HeldLocks locks)
     implements Command {
   /** The maximum number of client requests in a transaction. */
   public static final int STEPS_MAX = Limits.STEPS_MAX;
@@ -54,6 +57,7 @@ public record TransactionCommand(
   private static final int HAS_BUDGET = 2;
   private static final int HAS_TRIGGER_DIGEST = 4;
   private static final int HAS_ANSWER = 8;
+  private static final int HAS_LOCKS = 32;
 
   public TransactionCommand {
     steps = List.copyOf(steps);
@@ -81,7 +85,8 @@ public record TransactionCommand(
         foreignKeys,
         steps,
         triggerDigest,
-        CommandResult.Done.INSTANCE);
+        CommandResult.Done.INSTANCE,
+        HeldLocks.NONE);
   }
 
   private boolean hasAnswer() {
@@ -151,6 +156,9 @@ public record TransactionCommand(
 
   @Override
   public int entryFormat() {
+    if (!locks.isEmpty()) {
+      return FirstFormat.HELD_LOCKS;
+    }
     if (hasAnswer()) {
       return FirstFormat.ANSWERED_COMMITS;
     }
@@ -182,7 +190,8 @@ public record TransactionCommand(
           (foreignKeys ? 0 : FOREIGN_KEYS_OFF)
               | (operationsMax > 0 ? HAS_BUDGET : 0)
               | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0)
-              | (hasAnswer() ? HAS_ANSWER : 0));
+              | (hasAnswer() ? HAS_ANSWER : 0)
+              | (locks.isEmpty() ? 0 : HAS_LOCKS));
     }
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
@@ -200,6 +209,7 @@ public record TransactionCommand(
     if (hasAnswer()) {
       answer.encode(out);
     }
+    locks.encode(out);
   }
 
   static TransactionCommand decode(String database, int entryFormat, WireReader in) {
@@ -213,7 +223,8 @@ public record TransactionCommand(
         FOREIGN_KEYS_OFF
             | HAS_BUDGET
             | HAS_TRIGGER_DIGEST
-            | (entryFormat < FirstFormat.ANSWERED_COMMITS ? 0 : HAS_ANSWER);
+            | (entryFormat < FirstFormat.ANSWERED_COMMITS ? 0 : HAS_ANSWER)
+            | (entryFormat < FirstFormat.HELD_LOCKS ? 0 : HAS_LOCKS);
     if ((flags & ~known) != 0) {
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
@@ -241,6 +252,7 @@ public record TransactionCommand(
         (flags & FOREIGN_KEYS_OFF) == 0,
         steps,
         (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0,
-        (flags & HAS_ANSWER) != 0 ? CommandResult.decode(in) : CommandResult.Done.INSTANCE);
+        (flags & HAS_ANSWER) != 0 ? CommandResult.decode(in) : CommandResult.Done.INSTANCE,
+        (flags & HAS_LOCKS) != 0 ? HeldLocks.decode(in) : HeldLocks.NONE);
   }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.command.ExecuteCommand;
@@ -33,6 +34,10 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
           SqlState.STATEMENT_TOO_COMPLEX,
           "a statement that uses a named lock must not take long: ask for the lock alone");
 
+  private static final Failure NOT_ITS_TURN =
+      Failures.statement(
+          SqlState.LOCK_NOT_AVAILABLE, "another session waits for the exclusive lock");
+
   private final ServedDatabase database;
   private final Proposals proposals;
   private final NamedLockWaiters waits;
@@ -49,13 +54,16 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
 
   private final ViewGuard views;
 
+  /** What the request waits for if it asks for a shared advisory lock; otherwise null. */
+  private final LockBusy sharing;
+
   private final long begun = System.nanoTime();
 
   /**
    * The name of the lock that this request waits for; null until an attempt has found the lock
    * busy.
    */
-  private String name;
+  private volatile String name;
 
   private boolean trying;
 
@@ -88,6 +96,18 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
     this.request = request;
     this.refusals = refusals;
     this.command = command;
+    this.sharing = sharingOf(((Execute) request.message()).calls().getFirst());
+  }
+
+  private static LockBusy sharingOf(StatementCall call) {
+    Object[] values = call.parameterRows().getFirst();
+    return call.sql().equals(Advisory.LOCK)
+            && values.length == 2
+            && values[0] instanceof String lock
+            && Advisory.isShared(lock)
+            && values[1] instanceof Double seconds
+        ? new LockBusy(lock, (long) (seconds * 1_000))
+        : null;
   }
 
   /**
@@ -117,6 +137,14 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
       notDone(request, unavailable);
       return false;
     }
+    if (sharing != null && waits.mustYield(Advisory.lockOf(sharing.name()), this)) {
+      if (waiting && sharing.waitMillis() > 0) {
+        returned(request, sharing);
+        return true;
+      }
+      notDone(request, NOT_ITS_TURN);
+      return false;
+    }
     byte[] entry;
     try {
       entry =
@@ -133,6 +161,12 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
 
   SessionId session() {
     return ((Execute) request.message()).session();
+  }
+
+  /** Whether the request waits for the shared mode of a lock. */
+  boolean isShared() {
+    String awaited = name;
+    return awaited != null && Advisory.isShared(awaited);
   }
 
   /** A request that is cancelled as it enters a queue stays there until its turn. */
@@ -192,10 +226,11 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
       next = again || last;
     }
     if (first) {
-      waits.add(busy.name(), this);
+      String lock = Advisory.lockOf(busy.name());
+      waits.add(lock, this);
       endAfter(busy.waitMillis());
-      if (busy.name().startsWith(Advisory.PREFIX)) {
-        waits.watchForDeadlock(busy.name(), this);
+      if (lock.startsWith(Advisory.PREFIX)) {
+        waits.watchForDeadlock(lock, this);
       }
     }
     if (next) {
@@ -264,7 +299,7 @@ public final class NamedLockRequest implements PendingWrite.Proposer {
       }
     }
     if (waitedFor != null) {
-      waits.remove(waitedFor, this);
+      waits.remove(Advisory.lockOf(waitedFor), this);
     }
   }
 }

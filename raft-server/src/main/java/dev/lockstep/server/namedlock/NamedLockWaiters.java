@@ -1,21 +1,22 @@
 package dev.lockstep.server.namedlock;
 
-import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.CommittedSessions;
 import dev.lockstep.server.apply.ReplicaListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * FIFO queues of the requests that wait for named locks. The head of a queue retries when the lock
- * is released, and also periodically, because lease expiry raises no event. Retries run on the
- * timer thread. Thread-safe; never blocks.
+ * is released, and also periodically, because lease expiry raises no event. So do those
+ * that {@linkplain WaitsForGraph#mayPass may pass} it. Retries run on the timer thread.
+ * Thread-safe; never blocks.
  */
 public final class NamedLockWaiters implements ReplicaListener {
   /**
@@ -28,17 +29,12 @@ public final class NamedLockWaiters implements ReplicaListener {
   private static final long DEADLOCK_MILLIS = 1_000;
 
   private final ScheduledThreadPoolExecutor timer;
-  private final Function<String, SessionId> holders;
+  private final CommittedSessions sessions;
   private final Map<String, Deque<NamedLockRequest>> queues = new HashMap<>();
 
-  /**
-   * Creates the queues.
-   *
-   * @param holders gives the session that holds a lock, or null
-   */
-  public NamedLockWaiters(ScheduledThreadPoolExecutor timer, Function<String, SessionId> holders) {
+  public NamedLockWaiters(ScheduledThreadPoolExecutor timer, CommittedSessions sessions) {
     this.timer = timer;
-    this.holders = holders;
+    this.sessions = sessions;
   }
 
   /** Appends the request to the queue for the named lock. */
@@ -56,9 +52,22 @@ public final class NamedLockWaiters implements ReplicaListener {
   void remove(String name, NamedLockRequest request) {
     synchronized (queues) {
       Deque<NamedLockRequest> queue = queues.get(name);
-      if (queue != null && queue.remove(request) && queue.isEmpty()) {
-        queues.remove(name);
+      if (queue == null || !queue.remove(request)) {
+        return;
       }
+      if (queue.isEmpty()) {
+        queues.remove(name);
+      } else {
+        later(() -> tryPassing(name), 0);
+      }
+    }
+  }
+
+  /** Whether a shared request must let an earlier one for the exclusive lock go first. */
+  boolean mustYield(String name, NamedLockRequest request) {
+    synchronized (queues) {
+      return queues.containsKey(name)
+          && new WaitsForGraph(sessions, queues).mustYield(name, request);
     }
   }
 
@@ -82,18 +91,7 @@ public final class NamedLockWaiters implements ReplicaListener {
       if (!queues.containsKey(name) || !queues.get(name).contains(request)) {
         return false;
       }
-      Map<SessionId, String> awaited = new HashMap<>();
-      queues.forEach((lock, queue) ->
-          queue.stream()
-              .filter(NamedLockRequest::isUnanswered)
-              .forEach(each -> awaited.put(each.session(), lock)));
-      awaited.remove(request.session());
-      SessionId holder = holders.apply(name);
-      // Each edge is followed once, since the path may lead into a cycle of other sessions.
-      while (awaited.containsKey(holder)) {
-        holder = holders.apply(awaited.remove(holder));
-      }
-      if (!request.session().equals(holder)) {
+      if (!new WaitsForGraph(sessions, queues).isDeadlocked(name, request)) {
         return false;
       }
       remove(name, request);
@@ -149,6 +147,22 @@ public final class NamedLockWaiters implements ReplicaListener {
       // tryAgain() returns false for a request that has ended. Such a request leaves the queue, so
       // the next iteration tries the following waiter.
     } while (first != null && !first.tryAgain());
+    tryPassing(name);
     return first != null;
+  }
+
+  private void tryPassing(String name) {
+    List<NamedLockRequest> passing;
+    synchronized (queues) {
+      Deque<NamedLockRequest> queue = queues.get(name);
+      if (queue == null
+          || (queue.stream().noneMatch(NamedLockRequest::isShared)
+              && sessions.lockSharers(name).isEmpty())) {
+        return;
+      }
+      WaitsForGraph graph = new WaitsForGraph(sessions, queues);
+      passing = queue.stream().filter(each -> graph.mayPass(name, each)).toList();
+    }
+    passing.forEach(NamedLockRequest::tryAgain);
   }
 }

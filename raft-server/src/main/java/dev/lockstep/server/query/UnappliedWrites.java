@@ -230,7 +230,13 @@ final class UnappliedWrites {
       case TRANSACTION ->
           ((TransactionCommand) command)
               .steps().stream().flatMap(step -> step.statements().stream()).toList();
-      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, CHECKPOINT, FIX_CONTENT, BUILD_INDEX ->
+      case OPEN_SESSION,
+          RENEW_SESSION,
+          CLOSE_SESSION,
+          CHECKPOINT,
+          FIX_CONTENT,
+          BUILD_INDEX,
+          NOTE_LOCK_HOLDERS ->
           List.of();
       case SET_MEMBERS,
           RECORD_HISTORY,

@@ -5,18 +5,19 @@ import dev.lockstep.sql.runtime.FirstFormat;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
 /**
  * The in-memory table of named locks. Like {@link SessionTable}, it keeps the open transaction's
  * changes separate from the committed data. Confined to the thread that applies log entries, except
- * for {@link #committedCount}, {@link #holders} and {@link #holderOf}.
+ * for {@link #committedCount}, {@link #holders}, {@link #holderOf} and {@link #sharersOf}.
  */
 public final class NamedLockTable {
   /** The maximum number of locks held in a database. All replicas must use the same limit. */
@@ -36,10 +37,10 @@ public final class NamedLockTable {
    */
   record Lock(String name, SessionId session, long opened, int count) {}
 
-  private final Map<String, Lock> committed = new ConcurrentHashMap<>();
+  private final NavigableMap<String, Lock> committed = new ConcurrentSkipListMap<>();
 
   /** The locks changed since the last commit, by name. A null value marks a released lock. */
-  private final Map<String, Lock> changed = new LinkedHashMap<>();
+  private final NavigableMap<String, Lock> changed = new TreeMap<>();
 
   /** The locks released since the last call of {@link #takeReleased}. */
   private final Set<String> released = new HashSet<>();
@@ -92,6 +93,20 @@ public final class NamedLockTable {
   public SessionId holderOf(String name) {
     Lock lock = committed.get(name);
     return lock == null ? null : lock.session();
+  }
+
+  /** Returns the sessions that share an advisory lock as of the last commit. Thread-safe. */
+  public Set<SessionId> sharersOf(String name) {
+    return SharedHolds.of(name, committed).values().stream()
+        .map(Lock::session)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns a copy of the rows that share an advisory lock. A released one has a null value. */
+  Map<String, Lock> sharedHolds(String name) {
+    Map<String, Lock> holds = new TreeMap<>(SharedHolds.of(name, committed));
+    holds.putAll(SharedHolds.of(name, changed));
+    return holds;
   }
 
   void put(Lock lock) {
@@ -154,11 +169,11 @@ public final class NamedLockTable {
       if (lock != null) {
         committed.put(name, lock);
       } else if (committed.remove(name) != null) {
-        released.add(name);
+        released.add(SharedHolds.lockOf(name));
       }
     });
     changed.clear();
-    committedCount = committed.size();
+    committedCount = count;
   }
 
   /** Discards the pending lock changes, after the SQLite transaction has rolled back. */

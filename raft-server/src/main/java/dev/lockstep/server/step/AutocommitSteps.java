@@ -83,7 +83,7 @@ record AutocommitSteps(
             .active()
             .answerWith(new CommandResult.Executed(executed.results(), executed.warning()));
       }
-      Commit commit = new Commit(execute.session(), execute.sequence(), NUMBER);
+      Commit commit = new Commit(execute.session(), execute.sequence(), NUMBER, execute.locks());
       ServerMessage end = commits.commit(request, commit, transaction);
       isProposed = end == null;
       if (end instanceof Failure failure) {

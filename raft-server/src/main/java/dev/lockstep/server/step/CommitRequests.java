@@ -50,6 +50,7 @@ public final class CommitRequests {
     if (!transaction.beginCommit()) {
       return Failures.transactionLost(OpenTransaction.OVER);
     }
+    transaction.active().relyOn(commit.locks());
     return attempt(request, commit, transaction);
   }
 
@@ -214,6 +215,7 @@ public final class CommitRequests {
         request,
         failure,
         namesStep ? active.statements().conflictAt(position) : null,
-        SchemaChange.NONE);
+        SchemaChange.NONE,
+        active.couldBeReadCommitted());
   }
 }

@@ -26,7 +26,11 @@ final class ConflictReports {
   static Failure of(
       Request request, TransactionLostException lost, ActiveTransaction active, Topology topology) {
     return explain(
-        request, Failures.of(lost, topology), lost.conflict(), active.schema().partInConflict());
+        request,
+        Failures.of(lost, topology),
+        lost.conflict(),
+        active.schema().partInConflict(),
+        active.couldBeReadCommitted());
   }
 
   /** Returns the answer to a resumption whose step has given another result. */
@@ -37,7 +41,8 @@ final class ConflictReports {
             "could not serialize access: the transaction had to be resumed, and what it has read"
                 + " has changed"),
         new Conflict(sql, tables, Conflict.Remedy.RETRY),
-        SchemaChange.NONE);
+        SchemaChange.NONE,
+        false);
   }
 
   /**
@@ -45,7 +50,12 @@ final class ConflictReports {
    *
    * @param conflict null if no statement is to blame
    */
-  static Failure explain(Request request, Failure failure, Conflict conflict, SchemaChange ddl) {
+  static Failure explain(
+      Request request,
+      Failure failure,
+      Conflict conflict,
+      SchemaChange ddl,
+      boolean couldBeReadCommitted) {
     if (conflict == null || conflict.sql() == null) {
       return failure;
     }
@@ -55,7 +65,7 @@ final class ConflictReports {
         failure.sqlState(),
         failure.vendorCode(),
         failure.message()
-            + (ddl == SchemaChange.CAUSE ? "" : adviceOf(conflict.remedy()))
+            + (ddl == SchemaChange.CAUSE ? "" : adviceOf(conflict.remedy(), couldBeReadCommitted))
             + causeOf(ddl)
             + "\n  Statement: "
             + QualifiedName.inMessage(textOf(conflict.sql()))
@@ -65,14 +75,14 @@ final class ConflictReports {
         failure.topology());
   }
 
-  private static String adviceOf(Conflict.Remedy remedy) {
-    return switch (remedy) {
-      case RETRY -> "";
-      case FOR_UPDATE -> ", or lock the query's rows with FOR UPDATE";
-      case READ_COMMITTED ->
-          ", lock the query's rows with FOR UPDATE, or connect with isolation=readCommitted if"
-              + " they may change";
-    };
+  private static String adviceOf(Conflict.Remedy remedy, boolean couldBeReadCommitted) {
+    if (remedy == Conflict.Remedy.RETRY) {
+      return "";
+    }
+    return remedy == Conflict.Remedy.READ_COMMITTED && couldBeReadCommitted
+        ? ", lock the query's rows with FOR UPDATE, or connect with isolation=readCommitted if"
+            + " they may change"
+        : ", or lock the query's rows with FOR UPDATE";
   }
 
   private static String causeOf(SchemaChange ddl) {

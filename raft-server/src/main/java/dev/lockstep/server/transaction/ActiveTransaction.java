@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
@@ -425,6 +426,20 @@ public final class ActiveTransaction {
   /** Sets the result of the commit, if the transaction stands for an autocommit request. */
   public void answerWith(CommandResult.Executed result) {
     committer.answerWith(result);
+  }
+
+  /** Makes the commit fail unless its session still has these named locks. */
+  public void relyOn(HeldLocks namedLocks) {
+    committer.namedLocks = namedLocks;
+  }
+
+  /**
+   * Whether the client could lower the level to READ COMMITTED. Under a named lock, the driver may
+   * have raised it from there.
+   */
+  public boolean couldBeReadCommitted() {
+    return start.isolation() != Isolation.READ_COMMITTED
+        && !context.replica.sessions().lockHolders().contains(start.session());
   }
 
   /** Whether other transactions are waiting for this transaction's locks. */

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.ExecutedEntry;
@@ -86,6 +87,9 @@ final class Committer {
 
   /** The result of the entry, which the session keeps for a retry. */
   private CommandResult answer = CommandResult.Done.INSTANCE;
+
+  /** The named locks that the committing session must still have. */
+  HeldLocks namedLocks = HeldLocks.NONE;
 
   /** The encoded log entry of the commit, or null if it has not been proposed. */
   private volatile byte[] proposed;
@@ -181,7 +185,8 @@ final class Committer {
             start.foreignKeys(),
             script,
             steps.schema.triggerDigest(),
-            answer);
+            answer,
+            namedLocks);
     if (!session.isLong()) {
       captured = new AppliedChanges.Captured(steps.reads(), steps.changes(), steps.validAt());
     }

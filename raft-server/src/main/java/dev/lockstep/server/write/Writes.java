@@ -96,7 +96,7 @@ public final class Writes implements AutoCloseable {
             database.share(Resource.PROPOSAL_BYTES));
     this.room = new DiskFullGuard(database, others);
     this.proposals = new Proposals(database, admission, room, measurements);
-    this.lockWaits = new NamedLockWaiters(database.timer(), replica.sessions()::lockHolder);
+    this.lockWaits = new NamedLockWaiters(database.timer(), replica.sessions());
     this.longWrites =
         new LongWrites(
             database, proposals, floors, new Followers(() -> replica.members().members(), others));
@@ -301,7 +301,9 @@ public final class Writes implements AutoCloseable {
         waits,
         0,
         foreignKeys,
-        statements);
+        statements,
+        0,
+        execute.locks());
   }
 
   /** Opens, renews or closes a session. */

@@ -4,6 +4,7 @@ import static dev.lockstep.server.apply.TestReplica.DATABASE;
 import static dev.lockstep.server.apply.TestReplica.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CloseSession;
@@ -21,6 +22,7 @@ import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.LockCalls;
+import dev.lockstep.sql.runtime.FirstFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +102,46 @@ final class NamedLockTest {
 
     assertAnswer(lock(1_000, BOB), 1);
     assertAnswer(lock(1_000, ANN), 0);
+  }
+
+  private CommandResult writeUnder(long clock, SessionId session, String lock) {
+    return test.applyOne(
+        new ExecuteCommand(
+            DATABASE,
+            session,
+            ++sequence,
+            clock,
+            7,
+            false,
+            false,
+            0,
+            true,
+            List.of(statement("SELECT 1")),
+            0,
+            new HeldLocks(List.of(lock))));
+  }
+
+  @Test
+  void anExpiredSharedLockCountsUntilAnotherSessionTakesTheExclusiveOne() {
+    test.apply(new RaiseFormat(DATABASE, FirstFormat.HELD_LOCKS));
+    String exclusive = "SELECT lockstep_lock('advisory:1', 0)";
+    assertAnswer(run(1_000, ANN, false, "SELECT lockstep_lock('advisory:1:shared', 0)"), 1);
+    assertAnswer(run(1_000, BOB, false, exclusive), 0);
+    assertAnswer(writeUnder(2 * LEASE, ANN, "advisory:1:shared"), 1);
+
+    assertAnswer(run(4 * LEASE, BOB, false, exclusive), 1);
+
+    assertRefused(writeUnder(4 * LEASE, ANN, "advisory:1:shared"), "has lost its lock");
+    assertAnswer(writeUnder(4 * LEASE, BOB, "advisory:1"), 1);
+  }
+
+  @Test
+  void beforeFormat7NoNameAsksForASharedLock() {
+    String shared = "SELECT lockstep_lock('advisory:1:shared', 0)";
+
+    assertAnswer(run(1_000, ANN, false, shared), 1);
+    assertAnswer(run(1_000, BOB, false, shared), 0);
+    assertAnswer(run(1_000, BOB, false, "SELECT lockstep_lock('advisory:1', 0)"), 1);
   }
 
   @Test

@@ -27,6 +27,7 @@ final class CommandPropertyTest {
           new RecordHistory("shop", History.of("a").recovered("b", 7)),
           new UploadPart("shop", 7, 300, new byte[] {1, 2, 3}),
           new BuildIndex("shop", BuildIndex.Step.START, 0, 1, "CREATE INDEX i ON t (a)"),
+          new NoteLockHolders("shop", List.of(3L, -1L)),
           new RestoreUpload("shop", 7, 303, true, 9));
 
   private static final int LAST_COMMAND = 11;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
@@ -195,11 +196,58 @@ final class CommandTest {
 
     check(
         new TransactionCommand(
-            "shop", SESSION, 6, 1_000, 3, 0, 0, true, TRANSACTION.steps(), 0, answer),
+            "shop",
+            SESSION,
+            6,
+            1_000,
+            3,
+            0,
+            0,
+            true,
+            TRANSACTION.steps(),
+            0,
+            answer,
+            HeldLocks.NONE),
         "06 04 04 73686f70 "
             + SESSION_HEX
             + "06 e807 0000000000000003 00 08 01"
             + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01 01 01 01 07 00");
+  }
+
+  @Test
+  void writesWithLocksHaveFixedBytes() {
+    HeldLocks locks = new HeldLocks(List.of("a"));
+    List<Step> steps = TRANSACTION.steps();
+
+    check(
+        new TransactionCommand(
+            "shop", SESSION, 6, 1_000, 3, 0, 0, true, steps, 0, Done.INSTANCE, locks),
+        "07 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 00 20 01"
+            + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01 01 01 61");
+    check(
+        new ExecuteCommand(
+            "shop",
+            SESSION,
+            6,
+            1_000,
+            3,
+            false,
+            false,
+            0,
+            true,
+            steps.getFirst().statements(),
+            0,
+            locks),
+        "07 03 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 20 01 01 00 01 53 00 01 01 01 61");
+  }
+
+  @Test
+  void aNoteOfLockHoldersHasFixedBytes() {
+    check(new NoteLockHolders("shop", List.of(3L)), "07 13 04 73686f70 01 0000000000000003");
   }
 
   @Test

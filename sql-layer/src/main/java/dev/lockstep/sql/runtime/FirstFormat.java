@@ -226,6 +226,12 @@ public final class FirstFormat {
 
   // ---- format 7
 
+  /** A write names the locks on which it relies, and advisory locks can be shared. */
+  public static final int HELD_LOCKS = 7;
+
+  /** The leader notes which open transactions have locked rows. */
+  public static final int LOCK_HOLDERS = 7;
+
   /**
    * The settings {@code default_transaction_isolation} and {@code timestamps}, and the values that
    * replicas give them.

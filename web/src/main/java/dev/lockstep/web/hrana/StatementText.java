@@ -233,7 +233,12 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     private static Trait effectOfCall(String function) {
       return switch (function) {
         case "LOCKSTEP_LOCK" -> Trait.NAMED_LOCK;
-        case "SET_CONFIG", "PG_ADVISORY_LOCK", "PG_TRY_ADVISORY_LOCK" -> Trait.SESSION;
+        case "SET_CONFIG",
+            "PG_ADVISORY_LOCK",
+            "PG_TRY_ADVISORY_LOCK",
+            "PG_ADVISORY_LOCK_SHARED",
+            "PG_TRY_ADVISORY_LOCK_SHARED" ->
+            Trait.SESSION;
         default -> null;
       };
     }

@@ -30,7 +30,6 @@ public final class MissingFunctions {
           new Missing(
               "\\w*to_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
               "for text search, use an FTS5 table and MATCH"),
-          new Missing("pg_(try_)?advisory_\\w+_shared", "take the exclusive lock"),
           new Missing("pg_notify", "read the changes from a feed"),
           new Missing(
               "pg_trigger_depth", "keep a trigger from firing itself with UPDATE OF or WHEN (…)"),
@@ -67,7 +66,10 @@ public final class MissingFunctions {
               + name
               + " is not supported here; in the standard mode, the JDBC driver runs it as SELECT "
               + name
-              + "(…), without other expressions or clauses, and outside routines and batches");
+              + "(…), without other expressions or clauses, and outside routines and batches"
+              + (name.equals("set_config")
+                  ? ""
+                  : ". It can also be a whole column of a simple query, or a condition of WHERE"));
     }
   }
 }

@@ -150,7 +150,6 @@ final class BrokenLocksIT extends RowLocksFixture {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT pg_advisory_xact_lock(1)",
         "LOCK TABLE line",
         "DO $$ BEGIN LOCK TABLE line; END $$",
         "SELECT count(*) FROM job FOR SHARE",
@@ -222,7 +221,7 @@ final class BrokenLocksIT extends RowLocksFixture {
       })
   void writeThatJoinsRandomRowsCommits(String write) throws SQLException {
     Connection user = begin(PLAIN);
-    run(user, "SELECT pg_advisory_xact_lock(1)");
+    run(user, "LOCK TABLE line");
     run(user, write.formatted("SELECT id FROM item ORDER BY random() LIMIT 5"));
 
     assertThat(outcome(user, "commit")).isEqualTo("ok");

@@ -294,10 +294,12 @@ final class SessionIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT pg_advisory_lock(id) FROM counter",
-        "SELECT pg_try_advisory_lock(1) WHERE false",
+        "SELECT DISTINCT pg_advisory_lock(id) FROM counter",
+        "SELECT pg_try_advisory_lock(id) FROM counter ORDER BY 1",
+        "SELECT count(*) FROM counter WHERE pg_try_advisory_lock(1)",
+        "SELECT id FROM counter WHERE n = 1 OR pg_try_advisory_lock(id)",
+        "SELECT id FROM counter WHERE pg_try_advisory_lock(id) LIMIT 1 FOR UPDATE",
         "SELECT CASE WHEN false THEN pg_try_advisory_lock(1) END",
-        "SELECT pg_advisory_lock_shared(1)",
         "DO $$ BEGIN PERFORM pg_advisory_xact_lock(1); END $$",
         "DO $$ BEGIN PERFORM set_config('app.user', 'x', false); END $$",
         "DO $$ BEGIN SET app.user = 'x'; END $$",

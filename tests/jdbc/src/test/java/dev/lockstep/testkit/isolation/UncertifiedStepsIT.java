@@ -30,7 +30,7 @@ final class UncertifiedStepsIT extends RowLocksFixture {
     "false, true, LOCK TABLE job, 11",
     "false, true, SELECT 1 FROM job FOR SHARE, 11",
     "false, true, SAVEPOINT s, 11",
-    "true, false, SELECT pg_advisory_xact_lock(1), 40001",
+    "true, false, SELECT pg_advisory_xact_lock(1), 11",
     "true, false, SELECT 1 FROM job FOR SHARE, 40001",
     "true, true, LOCK TABLE job, 40001",
     "true, true, SAVEPOINT s, 11"
