@@ -130,6 +130,31 @@ final class AdvisoryLocksIT {
   }
 
   @Test
+  void beforeFormat7QueriesUnderALockAreCertified(@TempDir Path directory) throws Exception {
+    try (LocalCluster old = LocalCluster.start(directory, 1, config -> config.withFormatMax(6));
+        Connection holder = DriverManager.getConnection(old.jdbcUrl() + "?isolation=readCommitted");
+        Connection writer = DriverManager.getConnection(old.jdbcUrl())) {
+      run(writer, "CREATE TABLE event (id INTEGER)");
+      assertThat(outcome(writer, "SELECT pg_advisory_lock_shared(1)")).startsWith("0A");
+      holder.setAutoCommit(false);
+      for (String lock : List.of("pg_advisory_xact_lock(1)", "pg_advisory_lock(1)", "1")) {
+        run(holder, "SELECT " + lock);
+        run(holder, "SELECT count(*) FROM event");
+        run(writer, "INSERT INTO event VALUES (1)");
+
+        assertThatThrownBy(
+                () -> {
+                  run(holder, "INSERT INTO event VALUES (2)");
+                  holder.commit();
+                })
+            .hasFieldOrPropertyWithValue("SQLState", "40001")
+            .hasMessageNotContaining("isolation=");
+        holder.rollback();
+      }
+    }
+  }
+
+  @Test
   void queryAfterALockSeesThePreviousHoldersCommit() throws SQLException {
     one.setAutoCommit(false);
     run(one, "UPDATE job SET name = name WHERE id = 1");

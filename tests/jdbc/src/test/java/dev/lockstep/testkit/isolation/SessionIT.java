@@ -476,19 +476,6 @@ final class SessionIT {
     }
   }
 
-  /** A lock is only advice: it can expire, and a writer may not ask for it. */
-  @ParameterizedTest
-  @ValueSource(strings = {LOCK, "SELECT pg_advisory_lock(1)"})
-  void whatIsReadUnderALockIsCertified(String lock) throws SQLException {
-    Connection connection = begin("");
-    run(connection, "SELECT 1");
-    run(connection, lock);
-    assertThat(run(connection, CHECK)).isEqualTo("0");
-    run(other, BOOK);
-
-    assertThat(outcome(connection, BOOK)).isEqualTo("40001");
-  }
-
   @Test
   void lockCheckInsertBooksOnceThroughAPauseAndAFailover() throws Exception {
     Connection first = begin("");
