@@ -571,6 +571,9 @@ public sealed interface ClientMessage extends Message
    *     ended, the answer is the failure that its next step would get. It stays idle otherwise
    */
   record Ping(long transaction) implements ClientMessage {
+    /** The first version of the protocol in which a ping can name a transaction. */
+    public static final int TRANSACTION_VERSION = 7;
+
     public Ping() {
       this(0);
     }

@@ -6,6 +6,7 @@ import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.ServerMessage;
 import java.sql.SQLException;
 
 /**
@@ -15,6 +16,9 @@ import java.sql.SQLException;
  * <p>The text cannot prove that a request changes nothing, because a query may call a function that
  * writes. So what looks like a query is first sent with the read-only flag, which nodes enforce. If
  * the node refuses that, the request continues as a write.
+ *
+ * <p>A request for an advisory lock can wait for long beside an open transaction. So at a new
+ * leader, it first resumes that transaction, whose row locks would otherwise go to others.
  */
 final class AutocommitExecute extends Write {
   private final ClientState state;
@@ -24,6 +28,9 @@ final class AutocommitExecute extends Write {
 
   /** Whether the attempts carry the read-only flag although the application may write. */
   private boolean presumedQuery;
+
+  /** What the latest attempt has sent in place of the request, or null. */
+  private ConfirmTransaction resumption;
 
   AutocommitExecute(
       ClientState state, ExecutionRequest request, ClientOptions options, HeldLocks locks) {
@@ -37,15 +44,35 @@ final class AutocommitExecute extends Write {
   }
 
   @Override
-  ClientMessage attempt(Link link, int timeoutMillis) {
+  ClientMessage attempt(Link link, int timeoutMillis) throws SQLException {
+    resumption = needsResumption(link) ? new ConfirmTransaction(state.holder()) : null;
+    if (resumption != null) {
+      return resumption.message(link, timeoutMillis);
+    }
     return presumedQuery
         ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks)
         : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks);
   }
 
+  private boolean needsResumption(Link link) {
+    Transaction holder = state.holder();
+    return holder != null && holder.isKept() && !holder.livesAt(link) && request.namesLocks();
+  }
+
+  @Override
+  boolean answered(Link link, ServerMessage answer) {
+    if (resumption == null || isResolvingOutcome()) {
+      return true;
+    }
+    resumption.answered(link, answer);
+    return false;
+  }
+
   @Override
   void refused(NodeFailure reason) throws SQLException {
-    if (presumedQuery && reason.isWriteForbidden()) {
+    if (resumption != null && reason.isTransactionLost()) {
+      state.holder().lostWhileIdle(reason.toSqlException());
+    } else if (presumedQuery && reason.isWriteForbidden()) {
       presumedQuery = false;
       state.addWritingQuery(request);
     } else {
@@ -55,11 +82,20 @@ final class AutocommitExecute extends Write {
 
   @Override
   boolean foreignKeys(Link link) {
-    return isAttempted() && !isResolvingOutcome() ? state.foreignKeys : link.foreignKeys();
+    if (isResolvingOutcome()) {
+      return link.foreignKeys();
+    } else if (needsResumption(link)) {
+      return state.holder().foreignKeys();
+    }
+    return mayWrite() ? state.foreignKeys : link.foreignKeys();
   }
 
   @Override
   boolean isAttempted() {
+    return resumption == null && mayWrite();
+  }
+
+  private boolean mayWrite() {
     return !presumedQuery && !request.readOnly();
   }
 

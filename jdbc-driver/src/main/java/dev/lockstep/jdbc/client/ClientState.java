@@ -146,6 +146,11 @@ final class ClientState {
     writingQueries.add(request.text());
   }
 
+  /** Returns the open transaction if it may have row locks, or else null. */
+  Transaction holder() {
+    return transaction != null && transaction.mayHaveRowLocks() ? transaction : null;
+  }
+
   /** Clears the current transaction if it is the given one. */
   void end(Transaction over) {
     if (transaction == over) {

@@ -55,6 +55,7 @@ public final class ClusterClient implements AutoCloseable {
   private final RequestSender sender;
   private final TransactionRunner transactions;
   private final CursorFetcher cursors;
+  private final IdleHolder idleHolder;
   private final AdvisoryLocks advisoryLocks = new AdvisoryLocks(this);
   private final CancelScope scope = new CancelScope();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -87,6 +88,7 @@ public final class ClusterClient implements AutoCloseable {
     this.sender = new RequestSender(options, state, links, this::abort);
     this.transactions = new TransactionRunner(this, state, links, sender);
     this.cursors = new CursorFetcher(this, state, links, sender);
+    this.idleHolder = new IdleHolder(this, lock, state, sender);
   }
 
   /**
@@ -548,7 +550,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Returns whether a node responds in time, failing over if necessary.
+   * Returns whether a node responds in time, failing over if necessary, and the connection still
+   * has its locks.
    *
    * @param timeoutMillis the timeout, or 0 to use the failover timeout
    */
@@ -559,11 +562,12 @@ public final class ClusterClient implements AutoCloseable {
     try {
       locked = lock.tryLock(limitMillis, TimeUnit.MILLISECONDS);
       // A connection that is busy with another thread's long request counts as alive.
-      if (locked && !closed.get()) {
-        advisoryLocks.confirm(limitMillis);
+      if (!locked || closed.get()) {
+        return !closed.get() && !idleHolder.isConfirming();
       }
-      return !closed.get()
-          && (!locked || LivenessCheck.answersUntil(links, options.readTarget(), deadline));
+      advisoryLocks.confirm(limitMillis);
+      return idleHolder.confirmUntil(deadline)
+          && LivenessCheck.answersUntil(links, options.readTarget(), deadline);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -601,6 +605,10 @@ public final class ClusterClient implements AutoCloseable {
 
   Cluster cluster() {
     return links.cluster();
+  }
+
+  IdleHolder idleHolder() {
+    return idleHolder;
   }
 
   CursorFetcher cursors() {

@@ -216,15 +216,16 @@ public record ExecutionRequest(
 
   /** Returns whether the text shows nothing that a read-only transaction would refuse. */
   boolean isPlainQuery() {
-    if (!looksLikeQuery()) {
-      return false;
-    }
+    return looksLikeQuery() && !needsWriter();
+  }
+
+  boolean needsWriter() {
     for (StatementCall call : calls) {
       if (SqlTraits.of(call.sql()).needsWriter()) {
-        return false;
+        return true;
       }
     }
-    return true;
+    return false;
   }
 
   /**

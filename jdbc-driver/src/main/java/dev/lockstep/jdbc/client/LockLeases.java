@@ -14,7 +14,8 @@ import java.util.function.Consumer;
  * Keeps the named locks (from the SQL function {@code lockstep_lock}) of idle connections from
  * expiring, by periodically renewing the connections' sessions. One background thread does all
  * renewals, and exits when there is nothing to renew. Connections are weakly referenced, so renewal
- * stops when a leaked connection is garbage collected. Thread-safe.
+ * stops when a leaked connection is garbage collected. {@link IdleHolder} keeps row locks with
+ * another instance. Thread-safe.
  */
 final class LockLeases {
   /** The renewal interval: a quarter of the lease time that the cluster grants. */

@@ -35,7 +35,13 @@ final class RequestSender {
    */
   Exchange.Answer exchange(Operation operation, int timeoutMillis, boolean follower)
       throws SQLException {
-    Retry retry = new Retry(operation, options.failoverTimeoutMillis(), timeoutMillis);
+    return exchange(operation, options.failoverTimeoutMillis(), timeoutMillis, follower);
+  }
+
+  Exchange.Answer exchange(
+      Operation operation, int failoverMillis, int timeoutMillis, boolean follower)
+      throws SQLException {
+    Retry retry = new Retry(operation, failoverMillis, timeoutMillis);
     current = new Exchange(links, state, operation, retry, follower);
     try {
       return current.run();

@@ -79,6 +79,12 @@ final class Transaction {
    */
   private SQLException end;
 
+  /** What has ended the transaction while it was idle, until the application is told; or null. */
+  private SQLException unreportedLoss;
+
+  /** Whether a step was at READ COMMITTED, or may have had FOR UPDATE. */
+  private boolean locksRows;
+
   /**
    * The id by which the current node knows this transaction. It changes whenever the transaction is
    * begun or resumed on a node.
@@ -329,9 +335,28 @@ final class Transaction {
     link = null;
   }
 
+  /** Records a node that may have replayed a part of this transaction, and needs a rollback. */
+  void leavePartAt(Link replaying) {
+    left = replaying;
+  }
+
+  boolean mayHaveRowLocks() {
+    return locksRows && !isReadOnly() && end == null && unreportedLoss == null;
+  }
+
+  void lostWhileIdle(SQLException reason) {
+    leave();
+    unreportedLoss = reason;
+  }
+
+  SQLException unreportedLoss() {
+    return unreportedLoss;
+  }
+
   /** Marks the transaction as rolled back. Statements fail until the application ends it. */
   void endedBy(SQLException reason) {
     leave();
+    unreportedLoss = null;
     end = reason;
   }
 
@@ -363,9 +388,19 @@ final class Transaction {
   /**
    * Checks that the transaction is still usable. Call before every request.
    *
-   * @throws SQLException 25P02 if the transaction has been rolled back
+   * @throws SQLException 25P02 if the transaction has been rolled back, unless the application has
+   *     yet to learn the reason
    */
   void checkNotEnded() throws SQLException {
+    SQLException loss = unreportedLoss;
+    if (loss != null) {
+      if (loss.getSQLState().startsWith("40")) {
+        lostTo(loss);
+      } else {
+        endedBy(loss);
+      }
+      throw loss;
+    }
     if (end != null) {
       throw DriverSqlState.TRANSACTION_ABORTED.exception(
           "the transaction was ended and nothing of it is stored; call rollback() before the next"
@@ -385,6 +420,7 @@ final class Transaction {
     seed = receipt.seed();
     onlyRead = onlyRead && isRead(request, step);
     commitCertain = step.commitCertain();
+    locksRows = locksRows || isReadCommitted() || request.needsWriter();
     if (access == Access.STREAMABLE && !(request.isPlainQuery() && isComparable(step))) {
       access = Access.READ_WRITE;
     }

@@ -59,6 +59,7 @@ final class TransactionRunner {
       return execute(transaction, request, first, follower);
     } finally {
       transaction.used();
+      client.idleHolder().used();
     }
   }
 
@@ -214,6 +215,13 @@ final class TransactionRunner {
       transaction.lostTo(conflict);
       rollback(transaction, link);
     }
+  }
+
+  /** Frees what a node still has of a lost transaction, without waiting for the answer. */
+  void rollbackInBackground(Transaction transaction) {
+    sendEnd(
+        transaction.linkForRollback(),
+        new TransactionRequest.Rollback(state.session, transaction.number()));
   }
 
   /** Rolls the transaction back on the node that runs it, if any. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.StatementCall;
 import java.io.IOException;
 import java.time.Duration;
@@ -100,8 +101,9 @@ final class RetryTest {
 
   private static Retry waitingQueryAfterAFailure() {
     ExecutionRequest request = request("select 1 from job wait ? seconds");
+    ClientState state = new ClientState(null, () -> false);
     Retry waiting =
-        new Retry(new AutocommitExecute(new ClientState(null), request, null), FAILOVER_MILLIS, 0);
+        new Retry(new AutocommitExecute(state, request, null, HeldLocks.NONE), FAILOVER_MILLIS, 0);
     waiting.failed(new IOException("lost"));
     return waiting;
   }

@@ -13,6 +13,7 @@ import dev.lockstep.protocol.ClientMessage.Configure;
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.ClientMessage.Ping;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.MessageType;
 import dev.lockstep.protocol.ServerMessage;
@@ -41,6 +42,7 @@ import dev.lockstep.server.query.Reads;
 import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.LeaderChangeWaits;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -130,11 +132,13 @@ final class Calls {
    *
    * @param connection the connection's number
    * @param hasDatabase whether the client named a database when it connected
+   * @param version the version of the protocol
    */
   Calls(
       SharedComponents shared,
       long connection,
       boolean hasDatabase,
+      int version,
       Permissions permissions,
       ClientTraits traits) {
     Freshness freshness = shared.freshness();
@@ -175,7 +179,8 @@ final class Calls {
                 traits),
             new CommitRequests(database, freshness, writes.proposals(), shared.workers()),
             spooled,
-            permissions);
+            permissions,
+            version >= Ping.TRANSACTION_VERSION);
     this.upload = new UploadedFile(database.options().copies());
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
@@ -213,9 +218,16 @@ final class Calls {
     return known != null
             && (known.needsTransaction()
                 || (known.writes()
-                    && (!writes.isPlain(known) || rowWaits.mayWait((Execute) message))))
+                    && (!writes.isPlain(known)
+                        || rowWaits.mayWait((Execute) message)
+                        || awaitsHolders(known))))
         ? null
         : known;
+  }
+
+  /** Whether a write must let the transactions of the previous leader lock their rows again. */
+  private boolean awaitsHolders(Plan plan) {
+    return !plan.usesNamedLocks() && database.transactions().returningHolders().areAwaited();
   }
 
   /**
@@ -353,7 +365,7 @@ final class Calls {
         writes.session(request);
         yield ANSWERED_ELSEWHERE;
       }
-      case PING -> database.done();
+      case PING -> ping((Ping) message);
       case HELLO, LOGIN -> Failures.protocol(message.type() + " was sent twice");
       case CANCEL -> {
         shared.conversations().cancel((Cancel) message);
@@ -474,6 +486,11 @@ final class Calls {
    */
   private void write(Request request, Execute execute, Plan plan, boolean mayBlock)
       throws RefusedException {
+    if (awaitsHolders(plan)) {
+      database.requireLeader();
+      RefusedException.throwIfAny(mayBlock ? null : Failures.busy("the leader has just changed"));
+      LeaderChangeWaits.await(database, request, false);
+    }
     if (!rowWaits.lock(request, execute, plan, foreignKeys, mayBlock)) {
       Runnable end = rowWaits.beginTransaction(request);
       if (tryAsTransaction(request, execute, plan)) {
@@ -603,6 +620,10 @@ final class Calls {
   }
 
   // ---- from any thread
+
+  ServerMessage ping(Ping ping) {
+    return ping.transaction() == 0 ? database.done() : transactions.ping(ping.transaction());
+  }
 
   /** Describes the open read-only transaction for monitoring, or returns null if there is none. */
   TransactionView readOnlyView(long nanoTime) {

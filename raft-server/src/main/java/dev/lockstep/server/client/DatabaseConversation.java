@@ -118,10 +118,10 @@ final class DatabaseConversation implements Conversation {
 
   @Override
   public void receive(Request request) {
-    if (request.message() instanceof Ping) {
+    if (request.message() instanceof Ping ping) {
       // Answer a ping immediately instead of queueing it. Clients send pings during long requests,
       // and would otherwise get no reply until the request ends.
-      request.answer(ended ? ENDED : shared.database().done());
+      request.answer(ended ? ENDED : calls.ping(ping));
       return;
     }
     // Set the abort handler before other threads can see the request. The request may be a retry of

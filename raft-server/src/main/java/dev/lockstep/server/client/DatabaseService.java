@@ -223,6 +223,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       conversations.sweep(now);
       shared.waiting().sweep();
       database.transactions().expire(now);
+      database.transactions().handover().sweep(database.log());
       shared.crashes().sweep(now);
     } catch (RuntimeException e) {
       // Swallow the exception, because a periodic task that throws is never run again.

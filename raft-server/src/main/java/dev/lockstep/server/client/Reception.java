@@ -110,7 +110,8 @@ final class Reception {
     long cancelKey = random.nextLong();
     ClientMode mode = new ClientMode(database, hello);
     Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
-    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, traits);
+    int version = Math.min(hello.versionMax(), Frame.VERSION);
+    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), version, permissions, traits);
     DatabaseConversation conversation =
         new DatabaseConversation(
             shared,
@@ -124,7 +125,7 @@ final class Reception {
     conversations.add(conversation);
     return new Greeting(
         new ServerMessage.Welcome(
-            Math.min(hello.versionMax(), Frame.VERSION),
+            version,
             options.nodeId(),
             options.clusterId(),
             options.productVersion(),

@@ -17,10 +17,12 @@ import dev.lockstep.server.query.PermittedWrites;
 import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.LeaderChangeWaits;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.transaction.TransactionView;
@@ -53,6 +55,9 @@ public final class ConnectionTransactions {
   private final SpooledResults spooled;
   private final Permissions permissions;
 
+  /** Whether the client resumes a transaction with row locks without waiting for its next step. */
+  private final boolean resumesWhenIdle;
+
   /** The most recent read-write transaction, open or not; null before the first. */
   private volatile OpenTransaction latest;
 
@@ -66,7 +71,8 @@ public final class ConnectionTransactions {
       StepwiseCalls calls,
       CommitRequests commits,
       SpooledResults spooled,
-      Permissions permissions) {
+      Permissions permissions,
+      boolean resumesWhenIdle) {
     this.database = database;
     this.outcomes = outcomes;
     this.statements = statements;
@@ -77,6 +83,7 @@ public final class ConnectionTransactions {
     this.commits = commits;
     this.spooled = spooled;
     this.permissions = permissions;
+    this.resumesWhenIdle = resumesWhenIdle;
   }
 
   /**
@@ -97,6 +104,13 @@ public final class ConnectionTransactions {
     if (early != null) {
       return early;
     }
+    if (!isPast(number) && execute.begin() != null && !execute.readOnly()) {
+      // The previous transaction must not delay a handover that this one waits for.
+      rollback();
+      LeaderChangeWaits.await(database, request, true);
+    } else if (isWriting(number)) {
+      LeaderChangeWaits.await(database, request, false);
+    }
     if (!begin(execute, foreignKeys)) {
       return Failures.notLeader(database.topology());
     }
@@ -111,9 +125,19 @@ public final class ConnectionTransactions {
       // The client continues a result that it began to read on another node.
       return transaction.results().claim(request, execute, database.replica().appliedIndex());
     }
-    return transaction
-        .results()
-        .step(execute, () -> stepIfPermitted(request, execute, transaction));
+    try {
+      return transaction
+          .results()
+          .step(execute, () -> stepIfPermitted(request, execute, transaction));
+    } finally {
+      noteRowLocks(transaction);
+    }
+  }
+
+  private void noteRowLocks(OpenTransaction transaction) {
+    if (resumesWhenIdle && transaction.mayHaveRowLocks()) {
+      transaction.active().becomeReturningHolder();
+    }
   }
 
   /**
@@ -214,6 +238,7 @@ public final class ConnectionTransactions {
       boolean foreignKeys)
       throws RefusedException {
     releaseLog();
+    LeaderChangeWaits.await(database, request, true);
     new AutocommitSteps(database, outcomes, runner, commits)
         .run(
             request,
@@ -277,7 +302,12 @@ public final class ConnectionTransactions {
         resume.seed(),
         foreignKeys);
     OpenTransaction transaction = latest;
-    return transaction.results().replay(resume, () -> calls.replay(request, resume, transaction));
+    try {
+      return transaction.results().replay(resume, () -> calls.replay(request, resume, transaction));
+    } finally {
+      noteRowLocks(transaction);
+      database.transactions().returningHolders().returned(resume.seed());
+    }
   }
 
   private void beginWriting(
@@ -428,6 +458,22 @@ public final class ConnectionTransactions {
   }
 
   // ---- from any thread, without blocking
+
+  /** Answers a ping that asks whether this read-write transaction is open, and has its locks. */
+  public ServerMessage ping(long number) {
+    OpenTransaction transaction = latest;
+    if (!database.leads()) {
+      return Failures.notLeader(database.topology());
+    } else if (transaction == null || transaction.number() != number) {
+      return Failures.transactionLost(OpenTransaction.OVER);
+    }
+    try {
+      transaction.active().checkOpen();
+      return database.done();
+    } catch (TransactionLostException e) {
+      return Failures.of(e, database.topology());
+    }
+  }
 
   /** Rolls back the transaction with this number, if it is open. */
   public ServerMessage rollback(long number) {

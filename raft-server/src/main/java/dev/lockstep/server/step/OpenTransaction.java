@@ -3,6 +3,7 @@ package dev.lockstep.server.step;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
@@ -166,6 +167,12 @@ final class OpenTransaction {
 
   void noteRowLockRequest() {
     requestedRowLocks = true;
+  }
+
+  /** Whether others may have to wait for its rows until it ends. Call between requests. */
+  boolean mayHaveRowLocks() {
+    return active.hasWritten()
+        && (requestedRowLocks || start.isolation() == Isolation.READ_COMMITTED);
   }
 
   /**

@@ -61,6 +61,7 @@ public final class ActiveTransaction {
 
   private volatile boolean confinedToSnapshot;
   private volatile boolean inRequest;
+  private volatile boolean isReturningHolder;
 
   /**
    * The registry of open transactions, as seen by one transaction. The transaction calls it to
@@ -363,6 +364,20 @@ public final class ActiveTransaction {
   /** Stops blocking other writes, because the transaction's own client needs the log. */
   public void releaseLog() {
     longWork.release();
+  }
+
+  /** Records that the transaction has locked rows, and that its client resumes it even if idle. */
+  public void becomeReturningHolder() {
+    isReturningHolder = true;
+  }
+
+  boolean isReturningHolder() {
+    return isReturningHolder;
+  }
+
+  /** Throws if the transaction has ended. Thread-safe. */
+  public void checkOpen() throws TransactionLostException {
+    state.check();
   }
 
   /** Resets the idle timer while the client fetches rows. Thread-safe. */

@@ -52,6 +52,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private final Alarm alarm;
   private final Map<Long, ActiveTransaction> open = new ConcurrentSkipListMap<>();
   private final Host host = new Host();
+  private final ReturningHolders returning;
+  private final Handover handover;
 
   // The bytes reserved by each transaction, by transaction id. Guarded by {@code this}.
   private final Map<Long, Long> heldBytes = new HashMap<>();
@@ -66,6 +68,16 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private TransactionRegistry(TransactionContext context, Alarm alarm) {
     this.context = context;
     this.alarm = alarm;
+    this.returning = new ReturningHolders(context.nanoTime);
+    this.handover = new Handover(context, open.values(), returning);
+  }
+
+  public ReturningHolders returningHolders() {
+    return returning;
+  }
+
+  public Handover handover() {
+    return handover;
   }
 
   public ProposedWrites proposedWrites() {
@@ -280,6 +292,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   @Override
   public void applying(CommittedEntry entry, Command command) {
+    returning.applying(command);
     if (!context.keys.isEmpty()) {
       context.keys.applying(AppliedChanges.writesOf(command));
     }
@@ -305,6 +318,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   @Override
   public synchronized void leadershipGained(long term) {
+    returning.leadershipGained();
     leads = true;
   }
 
@@ -317,6 +331,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   public void servingEnded(String reason) {
     synchronized (this) {
       leads = false;
+      returning.leadershipLost();
     }
     open.values().forEach(each -> each.state().lose(SqlState.CANNOT_CONNECT_NOW, reason));
     context.readers.closeUnused(reader -> true);

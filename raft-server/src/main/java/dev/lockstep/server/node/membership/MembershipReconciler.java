@@ -87,6 +87,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private final FormatUpgrader formats;
   private final PeerStatuses statuses;
   private final Claims claims;
+  private final Successors successors;
   private final Thread thread;
   private final PollBackoff backoff = new PollBackoff(POLL_MILLIS);
   private long leaderSeenNanos = System.nanoTime();
@@ -116,7 +117,8 @@ public final class MembershipReconciler implements AutoCloseable {
       MembershipProposer ledger,
       FormatUpgrader formats,
       PeerStatuses statuses,
-      Claims claims) {
+      Claims claims,
+      Successors successors) {
     this.config = config;
     this.members = members;
     this.log = log;
@@ -125,6 +127,7 @@ public final class MembershipReconciler implements AutoCloseable {
     this.formats = formats;
     this.statuses = statuses;
     this.claims = claims;
+    this.successors = successors;
     this.thread = DaemonThreads.create("lockstep-members-" + config.database(), this::run);
   }
 
@@ -412,7 +415,6 @@ public final class MembershipReconciler implements AutoCloseable {
       await(completion -> log.changeMembers(change.members(), completion));
     } else if (plan instanceof MemberPlan.HandOver) {
       LOG.info("{} is being removed and hands over the leadership", config.node());
-      Successors successors = new Successors(members, statuses, log, replica::appliedIndex);
       await(completion -> successors.transfer("", completion));
     } else if (plan instanceof MemberPlan.Forget forget) {
       ledger.write(

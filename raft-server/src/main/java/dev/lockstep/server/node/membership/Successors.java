@@ -6,6 +6,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.PeerStatus;
+import dev.lockstep.server.transaction.Handover;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -26,28 +27,41 @@ public final class Successors {
   private final PeerStatuses statuses;
   private final ReplicatedLog log;
   private final LongSupplier appliedIndex;
+  private final Handover handover;
 
   public Successors(
-      Members members, PeerStatuses statuses, ReplicatedLog log, LongSupplier appliedIndex) {
+      Members members,
+      PeerStatuses statuses,
+      ReplicatedLog log,
+      LongSupplier appliedIndex,
+      Handover handover) {
     this.members = members;
     this.statuses = statuses;
     this.log = log;
     this.appliedIndex = appliedIndex;
+    this.handover = handover;
   }
 
   /**
    * Transfers the leadership. An empty id means the voter that has applied the most, or any other
-   * if that fails. Blocks for up to a second to ask them.
+   * if that fails. Blocks for up to a second to ask them, and for a few while open transactions
+   * end.
    */
   public void transfer(String id, ReplicatedLog.Completion completion) {
     String chosen = id.isEmpty() ? candidate(id).map(PeerStatus::node).orElse(id) : id;
+    ReplicatedLog.Completion ending =
+        failure -> {
+          handover.end();
+          completion.completed(failure);
+        };
+    handover.begin(log);
     log.transferLeadership(
         chosen,
         failure -> {
           if (failure != null && !chosen.equals(id) && log.status().leads()) {
-            log.transferLeadership(id, completion);
+            log.transferLeadership(id, ending);
           } else {
-            completion.completed(failure);
+            ending.completed(failure);
           }
         });
   }

@@ -261,14 +261,15 @@ public final class Database {
         replication.push(
             new DivergenceDetector(
                 config, members, log, replica, transactions::count, search, origin()));
-    successors = new Successors(members, statuses, log, replica::appliedIndex);
+    successors =
+        new Successors(members, statuses, log, replica::appliedIndex, transactions.handover());
     proposer = new MembershipProposer(config.database(), log, replica);
     formats = new FormatUpgrader(config, members, replica, proposer, statuses, node.first);
     claims = new Claims(config, members, replica::suspend);
     reconciler =
         replication.push(
             new MembershipReconciler(
-                config, members, log, replica, proposer, formats, statuses, claims));
+                config, members, log, replica, proposer, formats, statuses, claims, successors));
   }
 
   private StateOrigin origin() {
@@ -428,7 +429,11 @@ public final class Database {
 
   /** Transfers the leadership, so that clients are redirected instead of disconnected. */
   private void transferLeadership() {
-    if (!log.status().leads() || members.isAlone()) {
+    if (!log.status().leads()) {
+      return;
+    } else if (members.isAlone()) {
+      // There is no successor, but short transactions still end here.
+      transactions.handover().begin(log);
       return;
     }
     CountDownLatch done = new CountDownLatch(1);
