@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.execute.RowStorer;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -75,6 +76,9 @@ final class CommandApplier {
 
   /** For how many log entries after a conflict every transaction gets a savepoint. */
   private static final int SAVEPOINT_ENTRIES = 1_000;
+
+  /** Hands an entry back to its leader, without an effect and without an outcome. */
+  private static final CommandResult RETURNED = new OverBudget(0);
 
   private final StateConnection connection;
   private final ScriptRunner runner;
@@ -469,7 +473,7 @@ final class CommandApplier {
       return lostLock;
     }
     if (hasOutdatedTriggers(command)) {
-      return new OverBudget(0);
+      return RETURNED;
     }
     script.fuel().fill(Fuel.of(command));
     SqliteWriter writer = connection.writer();
@@ -531,6 +535,7 @@ final class CommandApplier {
 
   /**
    * Replays a transaction, and keeps its effects only if every result matches what the client saw.
+   * Listed rows are stored instead, and their entry is returned if they no longer fit.
    *
    * <p>A savepoint makes SQLite copy each changed page, and beyond 64 KiB create a temporary file
    * for the copies. While conflicts are rare, it is cheaper to omit the savepoints of the
@@ -538,11 +543,19 @@ final class CommandApplier {
    */
   private CommandResult certify(TransactionCommand command, long index, ScriptContext script)
       throws SQLException, TransactionAbortedException, Interrupted, RetryBatch {
+    RowStorer storer = command.listing() == null ? null : new RowStorer(connection, runner);
+    if (storer != null && !storer.areUnchanged(command.listing().oldRows())) {
+      return RETURNED;
+    }
     boolean savepoint = index <= savepointsUntil || !onlyReadsAndChangesRows(command);
     if (savepoint) {
       connection.savepoint();
     }
-    int different = runner.firstDifference(command.steps(), script, savepoint || hasFullTextTables);
+    boolean stepSavepoints = savepoint || hasFullTextTables;
+    int different =
+        storer == null
+            ? runner.firstDifference(command.steps(), script, stepSavepoints)
+            : storer.commit(command, script, stepSavepoints) ? -1 : 0;
     if (different < 0) {
       runner.checkCommit(script);
       if (savepoint) {
@@ -556,14 +569,16 @@ final class CommandApplier {
     if (!savepoint) {
       throw new RetryBatch();
     }
-    counters.certified(index, false);
+    if (storer == null) {
+ counters.certified(index, false);
+}
     runner.schemaMayHaveChanged();
     difference = script.difference();
     Failed changed = ScriptFailures.changed(different);
     if (!connection.rollbackToSavepoint()) {
       throw new TransactionAbortedException(changed);
     }
-    return changed;
+    return storer == null ? changed : RETURNED;
   }
 
   /**

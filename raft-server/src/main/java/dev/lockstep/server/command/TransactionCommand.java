@@ -29,6 +29,7 @@ import java.util.List;
  * @param answer the entry's result if it commits. That is {@code Done}, unless the leader has run
  *     an autocommit request as this transaction
  * @param locks see {@link Command#locks}
+ * @param listing null for a script. Otherwise the steps list the rows that the requests have written
  */
 public record TransactionCommand(
     String database,
@@ -42,7 +43,8 @@ public record TransactionCommand(
     List<Step> steps,
     int triggerDigest,
     CommandResult answer,
-    HeldLocks locks)
+    HeldLocks locks,
+    RowListing listing)
     implements Command {
   /** The maximum number of client requests in a transaction. */
   public static final int STEPS_MAX = Limits.STEPS_MAX;
@@ -58,6 +60,7 @@ public record TransactionCommand(
   private static final int HAS_TRIGGER_DIGEST = 4;
   private static final int HAS_ANSWER = 8;
   private static final int HAS_LOCKS = 32;
+  private static final int LISTS_ROWS = 16;
 
   public TransactionCommand {
     steps = List.copyOf(steps);
@@ -86,7 +89,8 @@ public record TransactionCommand(
         steps,
         triggerDigest,
         CommandResult.Done.INSTANCE,
-        HeldLocks.NONE);
+        HeldLocks.NONE,
+ null);
   }
 
   private boolean hasAnswer() {
@@ -159,6 +163,9 @@ public record TransactionCommand(
     if (!locks.isEmpty()) {
       return FirstFormat.HELD_LOCKS;
     }
+    if (listing != null) {
+      return FirstFormat.LISTED_ROWS;
+    }
     if (hasAnswer()) {
       return FirstFormat.ANSWERED_COMMITS;
     }
@@ -191,13 +198,14 @@ public record TransactionCommand(
               | (operationsMax > 0 ? HAS_BUDGET : 0)
               | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0)
               | (hasAnswer() ? HAS_ANSWER : 0)
-              | (locks.isEmpty() ? 0 : HAS_LOCKS));
+              | (locks.isEmpty() ? 0 : HAS_LOCKS)
+ | (listing != null ? LISTS_ROWS : 0));
     }
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
     }
     out.writeVarInt(steps.size());
-    if (steps.size() > FEW_STEPS_MAX) {
+    if (steps.size() > FEW_STEPS_MAX || listing != null) {
       out.shareSql();
     }
     for (Step step : steps) {
@@ -210,6 +218,9 @@ public record TransactionCommand(
       answer.encode(out);
     }
     locks.encode(out);
+    if (listing != null) {
+      listing.encode(out);
+    }
   }
 
   static TransactionCommand decode(String database, int entryFormat, WireReader in) {
@@ -224,17 +235,19 @@ public record TransactionCommand(
             | HAS_BUDGET
             | HAS_TRIGGER_DIGEST
             | (entryFormat < FirstFormat.ANSWERED_COMMITS ? 0 : HAS_ANSWER)
-            | (entryFormat < FirstFormat.HELD_LOCKS ? 0 : HAS_LOCKS);
+            | (entryFormat < FirstFormat.HELD_LOCKS ? 0 : HAS_LOCKS)
+ | (entryFormat < FirstFormat.LISTED_ROWS ? 0 : LISTS_ROWS);
     if ((flags & ~known) != 0) {
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
     long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
     int count =
         in.readCount(entryFormat < FirstFormat.MANY_STEPS ? FEW_STEPS_MAX : STEPS_MAX, "steps");
-    if (count == 0) {
+    boolean listsRows = (flags & LISTS_ROWS) != 0;
+    if (count == 0 && !listsRows) {
       throw new ProtocolException("no step in a transaction");
     }
-    if (count > FEW_STEPS_MAX) {
+    if (count > FEW_STEPS_MAX || listsRows) {
       in.shareSql();
     }
     List<Step> steps = new ArrayList<>(Math.min(count, 64));
@@ -253,6 +266,7 @@ public record TransactionCommand(
         steps,
         (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0,
         (flags & HAS_ANSWER) != 0 ? CommandResult.decode(in) : CommandResult.Done.INSTANCE,
-        (flags & HAS_LOCKS) != 0 ? HeldLocks.decode(in) : HeldLocks.NONE);
+        (flags & HAS_LOCKS) != 0 ? HeldLocks.decode(in) : HeldLocks.NONE,
+ listsRows ? RowListing.decode(in) : null);
   }
 }

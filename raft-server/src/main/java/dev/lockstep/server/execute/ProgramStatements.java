@@ -128,13 +128,16 @@ final class ProgramStatements {
 
   void beginBlock() throws SQLException {
     run.script().openBlocks++;
+    if (run.script().writeObserver() != null) {
+      run.script().writeObserver().beginBlock();
+    }
     if (savepoints != null) {
       savepoints.begin();
     }
   }
 
   void keepBlock() throws SQLException {
-    run.script().openBlocks--;
+    endBlock(false);
     if (savepoints != null) {
       savepoints.keep();
     }
@@ -142,7 +145,14 @@ final class ProgramStatements {
 
   /** See {@link BlockSavepoints#undo}. */
   boolean undoBlock() throws SQLException {
-    run.script().openBlocks--;
+    endBlock(true);
     return savepoints == null || savepoints.undo();
+  }
+
+  private void endBlock(boolean isUndone) {
+    run.script().openBlocks--;
+    if (run.script().writeObserver() != null) {
+      run.script().writeObserver().endBlock(isUndone);
+    }
   }
 }

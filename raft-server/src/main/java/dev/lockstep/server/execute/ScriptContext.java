@@ -58,6 +58,11 @@ public final class ScriptContext {
   /** Null unless the leader wants to lock what a program touches. */
   private PartObserver observer;
 
+  /** Null unless the leader lists the rows of the running step. */
+  private WriteObserver writeObserver;
+
+  private final NewRows newRows = new NewRows();
+
   public ScriptContext(long clock, long seed, SessionValues values) {
     this.clock = clock;
     this.seed = seed;
@@ -98,6 +103,19 @@ public final class ScriptContext {
 
   PartObserver observer() {
     return observer;
+  }
+
+  /** Sets who watches the executions of statements; null for nobody. */
+  public void observeWrites(WriteObserver newObserver) {
+    writeObserver = newObserver;
+  }
+
+  WriteObserver writeObserver() {
+    return writeObserver;
+  }
+
+  public NewRows newRows() {
+    return newRows;
   }
 
   long clock() {

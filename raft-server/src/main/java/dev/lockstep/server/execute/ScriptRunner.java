@@ -204,29 +204,37 @@ public final class ScriptRunner {
   public int firstDifference(List<Step> steps, ScriptContext script, boolean withSavepoints)
       throws TransactionAbortedException, Interrupted {
     for (int i = 0; i < steps.size(); i++) {
-      if (connection.writer().isStopRequested()) {
-        throw new Interrupted();
-      }
       Step step = steps.get(i);
-      script.isReplay = true;
-      omitsSavepoint = !withSavepoints && isPlainWrite(step.statements());
       try {
-        Digest found = digestOf(runStep(step.statements(), script));
+        Digest found = digestOf(replay(step.statements(), script, withSavepoints));
         if (!found.equals(step.seen())) {
           script.setDifference(found);
           return i;
         }
       } catch (TransactionAbortedException e) {
-        if (omitsSavepoint) {
+        if (!withSavepoints && isPlainWrite(step.statements())) {
           return i;
         }
         throw new TransactionAbortedException(ScriptFailures.changed(i));
-      } finally {
-        script.isReplay = false;
-        omitsSavepoint = false;
       }
     }
     return -1;
+  }
+
+  /** Runs a step whose errors no client will see. Without a savepoint, a failed write aborts. */
+  CommandResult replay(List<StatementCommand> step, ScriptContext script, boolean withSavepoint)
+      throws TransactionAbortedException, Interrupted {
+    if (connection.writer().isStopRequested()) {
+      throw new Interrupted();
+    }
+    script.isReplay = true;
+    omitsSavepoint = !withSavepoint && isPlainWrite(step);
+    try {
+      return runStep(step, script);
+    } finally {
+      script.isReplay = false;
+      omitsSavepoint = false;
+    }
   }
 
   private static boolean isPlainWrite(List<StatementCommand> step) {
@@ -353,6 +361,9 @@ public final class ScriptRunner {
     connection.writer().setNumbers(numbers);
     script.openBlocks = 0;
     script.violation = null;
+    if (script.writeObserver() != null) {
+      script.writeObserver().begin();
+    }
     if (savepoint) {
       connection.savepoint();
     }

@@ -405,6 +405,7 @@ public final class StatementRunner {
     ReturnedRows returned =
         command.rows() == Rows.NONE ? null : new ReturnedRows(command, run, sink);
     command.session().applyTo(connection);
+    WriteObserver observer = run.script.writeObserver();
     Iterator<Object[]> rows = parameterRows.iterator();
     for (int i = 0; rows.hasNext(); i++) {
       run.row = i;
@@ -413,6 +414,9 @@ public final class StatementRunner {
       beginStatement(run);
       checkCount(statement, parameters);
       connection.checkTransaction();
+      if (observer != null) {
+        observer.beforeExecution();
+      }
       connection.countOperations(true);
       connection.deferCaptureErrors(command.kind() == Kind.CHANGE);
       connection.setSql(command.call().sql());
@@ -444,6 +448,9 @@ public final class StatementRunner {
       if (watch != null) {
         updateCounts[i] = connection.changes();
         watch.executed(updateCounts[i]);
+      }
+      if (observer != null) {
+        observer.executed(command);
       }
     }
     return new StatementResult(updateCounts, returned == null ? null : returned.toRowSet());

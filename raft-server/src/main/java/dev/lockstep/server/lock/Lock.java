@@ -34,6 +34,13 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     return mode == LockMode.CHANGED_ROW && !range.isOneRow() && !NEW_PERIOD.equals(rowKey);
   }
 
+  /** Whether this lock keeps others from changing any column of the stored rows in its range. */
+  public boolean isOnWholeRow() {
+    return mode == LockMode.SHARED_ROW
+        ? range.hasAllColumns()
+        : !NEW_KEY.equals(rowKey) && !NEW_PERIOD.equals(rowKey);
+  }
+
   public boolean isNewKey() {
     return NEW_KEY.equals(rowKey);
   }

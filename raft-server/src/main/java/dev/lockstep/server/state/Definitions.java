@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -29,8 +30,10 @@ public record Definitions(Map<String, Relation> relations) {
    *
    * @param id its rowid in {@code sqlite_schema}, which changes if a table is rebuilt
    * @param attached the SQL of its indexes and triggers
+   * @param triggers the SQL of its triggers alone
+   * @param hasUsersTrigger whether a user has written one of them, in SQLite's syntax
    */
-  public record Relation(long id, boolean isView, String sql, String attached) {}
+  public record Relation(long id, boolean isView, String sql, String attached, String triggers, boolean hasUsersTrigger) {}
 
   /**
    * The relations for which a statement may have other key ranges than before.
@@ -88,6 +91,24 @@ public record Definitions(Map<String, Relation> relations) {
     Relation now = relations.get(table);
     return before == null
         || (now != null && now.id == before.id && hasOnlyGrown(before.sql, now.sql));
+  }
+
+  /** Whether a write of the table fires the same triggers as before. */
+  public boolean keepsTriggersOf(String table, Definitions former) {
+    return triggersOf(table).equals(former.triggersOf(table));
+  }
+
+  /** A trigger with a function is stored as a view, which names its table. */
+  private Set<String> triggersOf(String table) {
+    Set<String> triggers = new HashSet<>();
+    relations.forEach((name, relation) -> {
+      if (name.equals(table)) {
+        triggers.add(relation.triggers);
+      } else if (name.startsWith(InternalTables.TRIGGER_VIEW_PREFIX) && mayName(relation.sql, table)) {
+        triggers.add(relation.sql);
+      }
+    });
+    return triggers;
   }
 
   /** Whether the second text is the first one with at most one insertion. */

@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import com.google.common.base.Strings;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
@@ -75,9 +76,11 @@ public final class StoredSchema {
                 """
                 SELECT lower(tbl_name), max(rowid) FILTER (WHERE type IN ('table', 'view')),
                   max(type = 'view'), max(sql) FILTER (WHERE type IN ('table', 'view')),
-                  group_concat(sql, ';') FILTER (WHERE type IN ('index', 'trigger'))
+                  group_concat(sql, ';') FILTER (WHERE type IN ('index', 'trigger')),
+                  group_concat(sql, ';' ORDER BY name) FILTER (WHERE type = 'trigger'),
+                  max(type = 'trigger' AND name NOT GLOB '%s*' AND name NOT GLOB '%s*')
                 FROM main.sqlite_schema GROUP BY 1
-                """)) {
+                """.formatted(InternalTables.DERIVED_PREFIX, InternalTables.EXCLUSION_PREFIX))) {
       while (rows.next()) {
         relations.put(
             rows.getString(1),
@@ -85,7 +88,9 @@ public final class StoredSchema {
                 rows.getLong(2),
                 rows.getBoolean(3),
                 Strings.nullToEmpty(rows.getString(4)),
-                Strings.nullToEmpty(rows.getString(5))));
+                Strings.nullToEmpty(rows.getString(5)),
+ Strings.nullToEmpty(rows.getString(6)),
+ rows.getBoolean(7)));
       }
     }
     return new Definitions(Map.copyOf(relations));

@@ -65,6 +65,13 @@ record AutocommitSteps(
     throw new RefusedException(Failures.busy("the call has met too many conflicts"));
   }
 
+  /** Lets the driver send an autocommit request again if a repeated commit has met a conflict. */
+  static ServerMessage answerOf(Commit commit, ServerMessage answer) {
+    return commit.transaction() == NUMBER && answer instanceof Failure failure && isConflict(failure)
+        ? Failures.busy("the call has met a conflict")
+        : answer;
+  }
+
   private static boolean isConflict(Failure failure) {
     return failure.kind() == FailureKind.TRANSACTION_LOST
         ? failure.sqlState().startsWith("40")

@@ -132,7 +132,7 @@ public final class CommitRequests {
       ServerMessage answer = attempt(request, commit, transaction);
       if (answer != null) {
         transaction.abort();
-        request.answer(answer);
+        request.answer(AutocommitSteps.answerOf(commit, answer));
       }
     } catch (RuntimeException | Error e) {
       transaction.abort();

@@ -149,7 +149,7 @@ final class StepAttempts {
     RowChoice choice = new RowChoice(List.of());
     StepOutcome result = run(plan, commands, keyed, choice, active);
     serial.noteResult(result, active.keys());
-    active.statements().keepSkippedInsertEmpty(result, serial::mayReserve);
+    
     long index = active.seenIndex();
     if (result instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -326,6 +326,9 @@ final class StepAttempts {
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, active);
     active.statements().expect(plan.cost(database.queries()));
+    if (plan.statements().stream().anyMatch(each -> each.analyzed().emptiesTable())) {
+      active.statements().expectEmptying();
+    }
     RowLock lock = plan.rowLock();
     if (lock == null) {
       active.statements().expectChoice(choice);

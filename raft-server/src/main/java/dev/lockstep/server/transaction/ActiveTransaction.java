@@ -114,8 +114,13 @@ public final class ActiveTransaction {
     context.writer.abandon(session);
     committer.forget();
     if (!inRequest) {
-      steps.drop();
+      drop();
     }
+  }
+
+  private void drop() {
+    steps.drop();
+    session.dropRows();
   }
 
   /** Names the connection's previous transaction, of which this one may be a retry. */
@@ -147,7 +152,7 @@ public final class ActiveTransaction {
     }
     inRequest = false;
     if (state.isOver()) {
-      steps.drop();
+      drop();
       // Another thread may have ended the transaction and released its reserved primary keys while
       // this request was still reserving more. Release those too.
       context.keys.release(locks.owner());
@@ -502,6 +507,7 @@ public final class ActiveTransaction {
    */
   public void commitReturned() {
     state.takeBackCommit();
+    committer.returned();
   }
 
   /** Ends the transaction after its commit entry was applied or has failed. Idempotent. */

@@ -59,7 +59,7 @@ final class Committer {
   private final WriterSession session;
 
   private final LeaderSteps leaderSteps = new LeaderSteps();
-  final UncertifiedSteps uncertified;
+  
 
   /**
    * Whether no other write may enter the log between this transaction's validation and its commit.
@@ -115,7 +115,7 @@ final class Committer {
     this.locks = locks;
     this.longWork = longWork;
     this.session = session;
-    this.uncertified = new UncertifiedSteps(start, steps, locks.rows);
+    
   }
 
   void note(StepCost cost) {
@@ -168,11 +168,12 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     locks.rows.beginCommit();
     locks.lockCommit(steps.changes());
+    ListedRows rows;
     do {
-      prepare();
+      rows = prepare();
       locks.rows.bypassOthers(steps);
-    } while (uncertified.exist() && !locks.rows.seal());
-    List<Step> script = leaderSteps.scriptOf(steps);
+    } while (rows != null && !locks.rows.seal());
+
     TransactionCommand command =
         new TransactionCommand(
             context.database,
@@ -181,45 +182,56 @@ final class Committer {
             start.clock(),
             start.seed(),
             /* seenIndex= */ 0,
-            fuel(),
+            rows == null ? fuel() : 0,
             start.foreignKeys(),
-            script,
+            rows == null ? leaderSteps.scriptOf(steps) : rows.stepsOfEntry(),
             steps.schema.triggerDigest(),
             answer,
-            namedLocks);
+            namedLocks,
+ rows == null ? null : rows.listingOfEntry(context.replica.sessions().valuesOf(by)));
     if (!session.isLong()) {
-      captured = new AppliedChanges.Captured(steps.reads(), steps.changes(), steps.validAt());
+      List<KeyRange> reads = rows == null ? steps.reads() : List.of();
+      captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
     }
-
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
     propose(
         encode(command),
-        worthKeeping && !steps.definesSchema() && leaderSteps.isEmpty() && !uncertified.needRerun()
-            ? answer
-            : null,
+        worthKeeping && rows == null && !steps.definesSchema() && leaderSteps.isEmpty() ? answer : null,
         proposer);
   }
 
-  /** Gives the steps the form for the log, and validates them as far as the leader must. */
-  private void prepare()
+  /** Call when replicas have returned the entry. Unless DDL explains that, a lock was missed. */
+  void returned() {
+    if (!steps.schema.isOutdated()) {
+      session.becomeScript();
+    }
+  }
+
+  /** Validates the steps as far as the leader must. Returns their rows, or null for the script. */
+  private ListedRows prepare()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    if (uncertified.exist() && !uncertified.areAllowed()) {
-      uncertified.certifyAll();
-      session.ranges.noteRestored();
-      session.invalidate();
-      validatedUnder = null;
+    if (session.listsRows() && steps.schema.isOutdated()) {
+      session.run(List.of(), () -> {
+        session.validate();
+        return null;
+      });
+    }
+    ListedRows rows = session.listedRows();
+    needsHold = rows == null && (!leaderSteps.isEmpty() || (needsExactState && context.holds != null));
+    if (rows != null) {
+      return rows;
     }
     if (context.policy.isCostly(steps.cost())
         || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
       session.becomeLong(LongReason.COSTLY);
     }
     session.postponement.forbid();
-    needsHold = !leaderSteps.isEmpty() || (needsExactState && context.holds != null);
     if (needsHold) {
       validateUnderHold();
     } else {
       validateIfNeeded();
     }
+    return null;
   }
 
   private void validateIfNeeded()

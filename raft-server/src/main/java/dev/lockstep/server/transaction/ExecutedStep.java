@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import java.util.stream.Collectors;
+import dev.lockstep.server.command.StatementCommand;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
@@ -70,8 +72,8 @@ final class ExecutedStep {
   /** The text that the client sent, for reports of conflicts; null if it is unknown. */
   String clientSql;
 
-  /** Gives the step its certified form back; null if it has it. See {@link UncertifiedSteps}. */
-  Runnable certify;
+  /** The rows that this write has produced; null for other steps, and in a script. */
+  ListedStep listed;
 
   /** Whether this request has locked rows with FOR UPDATE or FOR SHARE. */
   boolean locksRows;
@@ -130,6 +132,23 @@ final class ExecutedStep {
       Stream<KeyRange> counters = changes.stream().filter(KeyRange::isCounter);
       changes = Stream.concat(analysed.coarseChanges().stream(), counters).toList();
     }
+  }
+
+  boolean isSavepoint() {
+    return step.statements().getFirst().kind() == StatementCommand.Kind.SAVEPOINT;
+  }
+
+  /** Whether this step names each stored row that it changes, and an earlier run has changed it. */
+  boolean changesOnly(List<KeyRange> earlier) {
+    Set<KeyRange> rows = earlier.stream().filter(KeyRange::namesRow).map(KeyRange::rowAlone).collect(Collectors.toSet());
+    return changes.stream()
+        .filter(change -> !change.isCounter())
+        .filter(change -> change.table() == null || !appendedTables.contains(change.table()))
+        .allMatch(change -> change.namesRow() && rows.contains(change.rowAlone()));
+  }
+
+  boolean isUndone() {
+    return undoneAt != Integer.MAX_VALUE;
   }
 
   boolean writes() {

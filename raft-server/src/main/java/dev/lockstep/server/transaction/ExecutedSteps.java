@@ -70,28 +70,27 @@ final class ExecutedSteps {
     return size.admit(count, stepBytes);
   }
 
-  /** Whether a step of this size fits into the script. */
-  boolean hasRoom(int stepBytes) {
-    return size.hasRoomFor(stepBytes);
+
+  /** Reserves memory beside that of the script, or returns false if the node has none left. */
+  boolean reserveHeap(long bytes) {
+    return size.addHeap(count, bytes);
   }
 
-  /** Counts more bytes for an earlier step, or returns false if there is no room for them. */
-  boolean reserve(int bytes) {
-    return size.grow(bytes);
-  }
-
-  void addProcessorNanos(long nanos) {
-    processorNanos += nanos;
-  }
 
   /** Names the text that the client has sent for the next step. */
   void expect(String sql) {
     clientSql = clientTexts.computeIfAbsent(sql, first -> sql);
   }
 
-  /** Whether the client's text for the next step is a TRUNCATE. */
-  boolean expectsTruncate() {
-    return clientSql != null && StatementShape.of(clientSql).word(0).equals("TRUNCATE");
+  /**
+   * Whether the next step may name a rowid that is no column. A translation also names rowids for
+   * itself, but only to find rows again within one statement.
+   */
+  boolean mayNameRowid(StepRanges step) {
+    return StepDependencies.namesRowid(step)
+        && (clientSql == null
+            || StepDependencies.namesRowid(clientSql)
+            || Iterables.any(step.statements(), each -> each.rows() == StatementCommand.Rows.GENERATED_KEYS));
   }
 
   /** Describes the request in progress as the cause of a conflict. */

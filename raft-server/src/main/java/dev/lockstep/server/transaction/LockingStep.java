@@ -42,16 +42,14 @@ final class LockingStep {
   private final WriterSession session;
   private final RowLock lock;
   private final RowFinder finder;
-  private final UncertifiedSteps uncertified;
+  
 
   LockingStep(
       TransactionContext context,
       ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
-      UncertifiedSteps uncertified,
       RowLock lock) {
-    this.uncertified = uncertified;
     this.steps = steps;
     this.locks = locks;
     this.session = session;
@@ -101,7 +99,7 @@ final class LockingStep {
     }
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
-    boolean relies = uncertified.areAllowed();
+    boolean relies = session.listsRows();
     try {
       // With SKIP LOCKED, lock only the rows found and not the ranges searched. The query promises
       // no particular rows, so a row inserted later is not a conflict. Nor is it if the
@@ -125,36 +123,7 @@ final class LockingStep {
           withText(step, named), null, Stream.concat(rowRanges.stream(), others).toList(), needs);
     }
     NewStep query = skipped.isEmpty() ? step : withText(step, lock.query(skipped));
-    long nanosBefore = steps.processorNanos();
-    StepOutcome outcome = workspace.runLocked(query, step.ranges(), reads, needs);
-    boolean isByKey = !rows.isEmpty() && Iterables.all(reads, KeyRange::isOneRow);
-    if (outcome instanceof Recorded
-        && relies
-        && !isByKey
-        && !uncertified.mayShowChosenRowids(step.ranges(), session.isLong())) {
-      stayWith(rows, step, steps.processorNanos() - nanosBefore);
-    }
-    return outcome;
-  }
-
-  /**
-   * Keeps the commit from repeating the search. A query of one table still shows that nobody has
-   * changed its rows, so that no update can be lost.
-   */
-  private void stayWith(List<Lock> rows, NewStep step, long nanos)
-      throws SQLException, TransactionAbortedException, Interrupted {
-    Map<String, List<Object>> found =
-        rows.isEmpty() || lock.isShared() || !lock.readsOneTable() ? null : finder.keysOf(rows);
-    String named = found == null ? null : lock.queryOf(found);
-    if (named == null || !fits(named)) {
-      uncertified.leaveOutLast(nanos);
-      return;
-    }
-    List<StatementCommand> query = withText(step, named).statements();
-    session.script().setStatementsRun(steps.nextStatement() - 1);
-    CommandResult result = session.runAside(query);
-    session.script().setStatementsRun(steps.nextStatement());
-    uncertified.replaceLast(new Step(query, new StepDigest().of(result)));
+    return workspace.runLocked(query, step.ranges(), reads, needs);
   }
 
   static boolean fits(String sql) {

@@ -53,7 +53,8 @@ final class PartialReplayWorkspace extends WriterWorkspace {
   @Override
   BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
-    BitSet needs = steps.neededBy(reads, steps.dependencies().wholeTablesOf(ranges));
+    List<KeyRange> needed = session.listsRows() && ranges.writes() ? ranges.withWholeRows(reads) : reads;
+    BitSet needs = steps.neededBy(needed, steps.dependencies().wholeTablesOf(ranges));
     session.replay(needs);
     return needs;
   }

@@ -35,7 +35,7 @@ final class Postponement {
   static boolean isBlind(NewStep step) {
     StepRanges insert = step.ranges();
     return insert.canCapture()
-        && !Subqueries.areIn(step.sql())
+        && insert.ranges().getFirst().readsOnlyToCheck()
         && insert.parameterRows().size() == 1
         && insert.appendedTables().isEmpty()
         && Iterables.all(insert.reads(), read -> read.isOneRow() || read.isCounter());

@@ -24,11 +24,7 @@ final class RangeRenewal {
   /** The definitions for which the ranges of the executed steps hold. */
   private Definitions followed;
 
-  /** Whether DDL has come since the first step. */
-  private boolean hasMetDefinition;
 
-  /** Whether any step may have ranges that are older than {@link #followed}. */
-  private boolean suspectsAll;
 
   /** The schema version under which the request in progress was analysed. */
   private int requestVersion;
@@ -62,13 +58,9 @@ final class RangeRenewal {
 
   /** Whether the executed steps may have other ranges than they had. */
   boolean isDue() {
-    return suspectsAll || !followed.equals(context.writer.schema().definitions());
+    return  !followed.equals(context.writer.schema().definitions());
   }
 
-  /** Call after steps have got back the ranges of their first runs. */
-  void noteRestored() {
-    suspectsAll = hasMetDefinition;
-  }
 
   /**
    * Brings the ranges of the executed steps up to date. Call on the write connection.
@@ -79,7 +71,7 @@ final class RangeRenewal {
     Definitions now = context.writer.schema().definitions();
     boolean areKnown = true;
     if (steps.count() > 0 && isDue()) {
-      hasMetDefinition = true;
+      
       if (!Iterables.all(rows.tables(), table -> now.keepsRowsOf(table, followed))) {
         // Others now name these rows differently, so their locks do not meet this transaction's.
         rows.noteGap();
@@ -88,7 +80,7 @@ final class RangeRenewal {
       areKnown = steps.definesSchema() || renewSteps(now.since(followed));
     }
     followed = now;
-    suspectsAll = false;
+    
     return areKnown;
   }
 
@@ -96,7 +88,7 @@ final class RangeRenewal {
     boolean areKnown = true;
     for (ExecutedStep step : steps.list()) {
       boolean hasRanges = step.ranges != null || !step.reads.isEmpty();
-      if (hasRanges && (suspectsAll || concerns(difference, step))) {
+      if (hasRanges && concerns(difference, step)) {
         if (context.writer.connection().writer().isStopRequested()) {
           throw new Interrupted();
         }

@@ -34,10 +34,13 @@ final class RowLocks {
   private int newKeys;
   private final Set<String> tables = new HashSet<>(0);
 
+  /** The locks since {@link #takeRecent}. */
+  private List<Lock> recent = new ArrayList<>(0);
+
   /** Whether a write has changed rows that it could not lock, or has not waited for a lock. */
   private boolean hasGaps;
 
-  /** Whether the transaction has had locks at another leader, or relies on other means. */
+  /** Whether the transaction relies on more than these locks can promise. */
   private boolean isDistrusted;
 
   /**
@@ -68,14 +71,10 @@ final class RowLocks {
     return !hasGaps && !isDistrusted && !owner.isBroken();
   }
 
-  /** Makes the commit certify all steps, because they rely on more than these locks can promise. */
-  void distrust() {
-    isDistrusted = true;
-  }
 
   /** Records {@link #claims}. Certification protects them, and the commit breaks their locks. */
   void claim(List<KeyRange> unlocked) {
-    distrust();
+    isDistrusted = true;
     unlocked.stream()
         .filter(range -> range.table() != null)
         .forEach(range -> claims.add(range.withAllColumns()));
@@ -95,6 +94,9 @@ final class RowLocks {
 
   /** Records that the transaction holds these locks. */
   void noteLocked(List<Lock> locks) {
+    if (relies) {
+      recent.addAll(locks);
+    }
     if (isReadCommitted) {
       for (Lock lock : locks) {
         if (lock.range().table() != null) {
@@ -102,6 +104,13 @@ final class RowLocks {
         }
       }
     }
+  }
+
+  /** Returns the locks that the transaction has got since the last call. */
+  List<Lock> takeRecent() {
+    List<Lock> taken = recent;
+    recent = new ArrayList<>(0);
+    return taken;
   }
 
   /** Records that the locks miss some rows, as those of a write whose rows are unknown. */
@@ -165,15 +174,6 @@ final class RowLocks {
     manager.keep(owner, kept);
   }
 
-  /**
-   * Locks the rows of a write that has run again on other data, and so may have picked others. It
-   * cannot wait any more, so the commit breaks the locks that are in its way.
-   */
-  void follow(RowWatch.Needs needs) {
-    List<Lock> more = manager.notHeld(owner, needs.kept());
-    hasGaps |= manager.isTaken(owner, more);
-    keep(new RowWatch.Needs(more, List.of(), needs.isExact()));
-  }
 
   /** Locks what a serializable write has changed, so that FOR UPDATE cannot take it. */
   void pin(List<KeyRange> changes, StepRanges step) {

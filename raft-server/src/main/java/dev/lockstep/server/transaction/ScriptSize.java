@@ -42,6 +42,10 @@ final class ScriptSize {
   private int bytes;
 
   private int lastStepBytes;
+
+  /** The memory of the listed rows. */
+  private long rowBytes;
+
   private long reservedBytes = SMALL_BYTES;
 
   /** The texts so far, once there are so many steps that the entry will share them; or null. */
@@ -75,21 +79,35 @@ final class ScriptSize {
               + limits.scriptBytesMax()
               + " bytes: commit in smaller portions");
     }
-    long stepsHeapBytes = (long) Math.max(0, count - FREE_STEPS) * STEP_HEAP_BYTES;
-    if (stepsHeapBytes > HEAP_BYTES_MAX) {
+    if (heapBytesOf(count) > HEAP_BYTES_MAX) {
       return refusal(
           "the leader's heap holds at most "
               + count
               + " requests of a transaction: commit, use batches, or raise -Xmx");
     }
-    long needed = stepsHeapBytes + bytes + stepBytes;
+    return reserve(count, stepBytes) ? Optional.empty() : Optional.of(new NoRoom());
+  }
+
+  private static long heapBytesOf(int count) {
+    return (long) Math.max(0, count - FREE_STEPS) * STEP_HEAP_BYTES;
+  }
+
+  private boolean reserve(int count, long more) {
+    long needed = heapBytesOf(count) + bytes + rowBytes + more;
     if (needed > reservedBytes) {
       if (!reserveMemory.test(needed + ROOM_BYTES)) {
-        return Optional.of(new NoRoom());
+        return false;
       }
       reservedBytes = needed + ROOM_BYTES;
     }
-    return Optional.empty();
+    return true;
+  }
+
+  /** Counts the memory of listed rows, or returns false if there is no room for them. */
+  boolean addHeap(int count, long more) {
+    boolean fits = reserve(count, more);
+    rowBytes = fits ? rowBytes + more : 0;
+    return fits;
   }
 
   static StepOutcome tooLarge(String message) {

@@ -205,14 +205,13 @@ final class StepDependencies {
   }
 
   /** A false match only costs time. */
-  private static boolean namesRowid(StepRanges step) {
-    for (StatementCommand statement : step.statements()) {
-      String sql = SqlNames.lower(statement.call().sql());
-      if (sql.contains("rowid") || (sql.contains("oid") && OID.matcher(sql).find())) {
-        return true;
-      }
-    }
-    return false;
+  static boolean namesRowid(StepRanges step) {
+    return Iterables.any(step.statements(), statement -> namesRowid(statement.call().sql()));
+  }
+
+  static boolean namesRowid(String text) {
+    String sql = SqlNames.lower(text);
+    return sql.contains("rowid") || (sql.contains("oid") && OID.matcher(sql).find());
   }
 
   /**

@@ -1,5 +1,10 @@
 package dev.lockstep.server.transaction;
 
+import java.util.Objects;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import dev.lockstep.protocol.StatementCall;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.server.command.StatementCommand;
@@ -211,6 +216,52 @@ record StepRanges(
     return ranges.size() == 1
         ? ExistingRows.among(changes, ranges.get(0), parameterRows(), keysMax)
         : changes;
+  }
+
+  /** See {@link StatementRanges#layoutOf}. */
+  RowLayout layoutOf(String table) {
+    return ranges.stream().map(each -> each.layoutOf(table)).filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
+  boolean mayGiveRowid(String table) {
+    return Iterables.any(ranges, each -> each.mayGiveRowid(table));
+  }
+
+  /** Whether the table's changed rows are handed to AFTER triggers. */
+  boolean firesTriggersOf(String table) {
+    return statements.stream()
+        .filter(StatementCommand::isProgram)
+        .flatMap(program -> RoutineProgram.parse(program.call().sql()).statements().stream())
+        .flatMap(write -> write.reactions().stream())
+        .anyMatch(reaction -> reaction.table().equals(table));
+  }
+
+  /** Widens the reads of written tables to all columns, since a row is listed as a whole. */
+  List<KeyRange> withWholeRows(List<KeyRange> reads) {
+    return reads.stream()
+        .map(read -> read.isCounter() || layoutOf(read.table()) == null ? read : read.withAllColumns())
+        .toList();
+  }
+
+  /** Returns the statements with each DELETE {@linkplain StatementRanges#rowByRow row by row}. */
+  List<StatementCommand> rowByRow() {
+    List<StatementCommand> all = new ArrayList<>(statements);
+    for (int i = 0; i < all.size(); i++) {
+      StatementCall call = all.get(i).call();
+      Map<String, StatementRanges> parts = ranges.get(i).parts();
+      String sql = ranges.get(i).rowByRow();
+      if (parts != null && Iterables.any(parts.values(), part -> part.rowByRow() != null)) {
+        sql = RoutineProgram.parse(call.sql()).mapSql(part -> rowByRow(part, parts.get(part.text()))).text();
+      }
+      if (sql != null) {
+        all.set(i, all.get(i).withCall(call.withSql(sql)));
+      }
+    }
+    return all;
+  }
+
+  private static Op.Sql rowByRow(Op.Sql part, StatementRanges ranges) {
+    return ranges == null || ranges.rowByRow() == null ? part : part.with(ranges.rowByRow(), part.arguments());
   }
 
   boolean seesRowidsOf(String table) {

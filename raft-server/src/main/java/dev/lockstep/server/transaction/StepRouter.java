@@ -56,10 +56,8 @@ public final class StepRouter {
   private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
   private final Committer committer;
-  private final UncertifiedSteps uncertified;
+  
 
-  /** Null if the transaction has not asked to rely on row locks. */
-  private final FoundRows foundRows;
 
   private final Savepoints savepoints;
 
@@ -97,9 +95,6 @@ public final class StepRouter {
     this.fullReplay = new FullReplayWorkspace(context, steps, locks, session, numbers);
     this.priority = new RetryPriority(context.policy, state, locks, snapshot, longWork);
     this.committer = committer;
-    this.uncertified = committer.uncertified;
-    this.foundRows =
-        uncertified.areAllowed() ? new FoundRows(steps, locks, session, uncertified) : null;
     this.savepoints = new Savepoints(steps, session);
   }
 
@@ -126,6 +121,11 @@ public final class StepRouter {
   /** Makes all later steps see the next one, whose effects no key range describes. */
   public void expectHiddenEffects() {
     session.becomeLong(LongReason.HIDDEN_EFFECTS);
+  }
+
+  /** Makes the commit run the statements again, because the next one must leave no row of others. */
+  public void expectEmptying() {
+    session.becomeScript();
   }
 
   /** Names the text that the client has sent for the next step, for reports of conflicts. */
@@ -242,7 +242,7 @@ public final class StepRouter {
   public StepOutcome stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException {
     priority.noteWrite();
-    LockingStep locking = new LockingStep(context, steps, locks, session, uncertified, lock);
+    LockingStep locking = new LockingStep(context, steps, locks, session, lock);
     StepOutcome result;
     try {
       result =
@@ -311,10 +311,6 @@ public final class StepRouter {
     committer.leaderSteps().add(steps.count() - 1);
   }
 
-  /** See {@link UncertifiedSteps#keepSkippedInsertEmpty}. Call right after the step. */
-  public void keepSkippedInsertEmpty(StepOutcome outcome, Predicate<String> reservesKeys) {
-    uncertified.keepSkippedInsertEmpty(outcome, reservesKeys);
-  }
 
   /**
    * Takes back the query that has just run, whose result the client must not have seen. Its locks
@@ -353,13 +349,13 @@ public final class StepRouter {
     longWork.expect(statements);
     StepOutcome outcome;
     try {
-      StepRanges ranges = session.ranges.ofRequest(statements);
+      StepRanges ranges = rangesOf(statements);
       NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), cost);
       if (step.ranges().writes()) {
         locks.rows.prepare();
       }
       outcome = runner.run(step);
-      uncertified.leaveOutIfFailed(step.ranges(), outcome, session.isLong());
+      
     } catch (Interrupted e) {
       state.check();
       outcome = CANCELLED;
@@ -370,43 +366,29 @@ public final class StepRouter {
     return outcome;
   }
 
+  /** Analyses a step, and gives up the listed rows if it does not go with them. */
+  private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
+    StepRanges ranges = session.ranges.ofRequest(statements);
+    if (!session.listsRowsWith(ranges) || !ranges.writes()) {
+      return ranges;
+    }
+    List<StatementCommand> rowByRow = ranges.rowByRow();
+    return rowByRow.equals(statements) ? ranges : session.ranges.analyse(rowByRow);
+  }
+
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
   private StepOutcome route(NewStep step)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     if (!StepRanges.arePlainQueries(step.statements())) {
-      return routeWrite(step);
-    } else if (!step.ifFailing() && uncertified.mayLeaveOut(step.ranges(), session.isLong())) {
-      return routeUncertified(step);
-    } else if (mayUseSnapshot() && snapshot.run(step) instanceof StepOutcome outcome) {
-      return outcome;
+      return withRoutineLocks(step, WriterWorkspace::run);
     }
-    return onWriter(step, WriterWorkspace::run);
-  }
-
-  private StepOutcome routeUncertified(NewStep query)
-      throws TransactionLostException, LockWaitException, Interrupted {
-    long nanosBefore = steps.processorNanos();
-    StepOutcome outcome;
-    locks.setLocksReads(false);
-    try {
-      boolean mayUseSnapshot = steps.onlyPlainReads() || knowsOwnWrites();
-      outcome =
-          mayUseSnapshot && snapshot.runUncertified(query) instanceof StepOutcome answered
-              ? answered
-              : onWriter(query, WriterWorkspace::run);
-    } finally {
-      locks.setLocksReads(true);
+    Workspace.Result result;
+    if (!step.ifFailing() && session.listsRows()) {
+      result = steps.onlyPlainReads() || knowsOwnWrites() ? snapshot.runUncertified(step) : null;
+    } else {
+      result = mayUseSnapshot() ? snapshot.run(step) : null;
     }
-    if (outcome instanceof Recorded) {
-      uncertified.leaveOutLast(steps.processorNanos() - nanosBefore);
-    }
-    return outcome;
-  }
-
-  private StepOutcome routeWrite(NewStep step)
-      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    return withRoutineLocks(
-        step, foundRows == null ? WriterWorkspace::run : foundRows.prepare(step, routineChoice));
+    return result instanceof StepOutcome outcome ? outcome : onWriter(step, WriterWorkspace::run);
   }
 
   /**
@@ -475,6 +457,7 @@ public final class StepRouter {
               session.becomeLong(LongReason.HIDDEN_EFFECTS);
             }
             session.validate();
+            locks.setLocksReads(!session.listsRows());
             NewStep current = session.translated(step.with(ranges));
             if (current == null && step.ifFailing()) {
               return NO_LONGER_FAILS;
@@ -492,6 +475,7 @@ public final class StepRouter {
       }
       throw e;
     } finally {
+      locks.setLocksReads(true);
       // A reader keeps a frozen snapshot: it may have run queries there that cannot be validated.
       if (snapshot.isFrozen()
           ? !steps.onlyPlainReads()

@@ -22,6 +22,7 @@ final class TransactionCounters {
     REPLAY("transactions.replays"),
     REPLAYED_STEP("transactions.replayedSteps"),
     BECAME_LONG("transactions.long"),
+    BECAME_SCRIPT("transactions.becameScripts"),
     POSTPONEMENT("transactions.postponedValidations"),
     RESERVATION("transactions.reservations"),
     INTERRUPTION("transactions.stepsInterrupted"),

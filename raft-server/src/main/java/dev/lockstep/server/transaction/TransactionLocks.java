@@ -100,9 +100,6 @@ final class TransactionLocks {
    */
   void setResuming(boolean now) {
     resuming = now;
-    if (now) {
-      rows.distrust();
-    }
   }
 
   void setLocksReads(boolean now) {

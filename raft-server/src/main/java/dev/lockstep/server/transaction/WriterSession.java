@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
@@ -88,6 +91,12 @@ final class WriterSession {
    */
   private boolean keepsAllWrites;
 
+  /** The rows that the commit will store, or null if it will run the script. */
+  private ListedRows listed;
+
+  /** Whether the open SQLite transaction holds listed rows in place of a step's own effects. */
+  private boolean holdsListedRows;
+
   final Postponement postponement;
   final RangeRenewal ranges;
   final RunProgress progress = new RunProgress(System::nanoTime);
@@ -109,6 +118,8 @@ final class WriterSession {
     this.priorityUntilNanos = state.beganNanos();
     this.postponement = new Postponement(start);
     this.ranges = new RangeRenewal(context, steps, locks.rows);
+    boolean lists = !start.certifiesQueries() && context.replica.format() >= FirstFormat.LISTED_ROWS;
+    this.listed = lists ? new ListedRows(context, steps) : null;
   }
 
   boolean isLong() {
@@ -122,6 +133,75 @@ final class WriterSession {
       longWork.noteLong();
       longWork.budget().allowReplayOf(steps.count());
       context.counters.countLong(reason);
+    }
+  }
+
+  /** Whether the commit will store listed rows. That needs intact row locks. */
+  boolean listsRows() {
+    if (listed != null && !locks.rows.areIntact()) {
+      becomeScript();
+    }
+    return listed != null;
+  }
+
+  /** Like {@link #listsRows}, given the step that is about to run. */
+  boolean listsRowsWith(StepRanges step) {
+    if (listed != null && ((step.writes() && step.hasHiddenEffects()) || listed.maySeeNewRowids(step))) {
+      becomeScript();
+    }
+    return listsRows();
+  }
+
+  /** Returns null unless the transaction {@link #listsRows}. */
+  ListedRows listedRows() {
+    return listsRows() ? listed : null;
+  }
+
+  /** Gives up the listed rows for good. All steps must then show the same results on one state. */
+  void becomeScript() {
+    if (listed == null) {
+      return;
+    }
+    if (listed.hasMetDefinition()) {
+      steps.schema.noteBrokenLocks();
+    }
+    listed = null;
+    context.counters.count(Event.BECAME_SCRIPT);
+    steps.list().forEach(step -> step.listed = null);
+    if (steps.dataSteps() > 0 && (holdsListedRows || !holdsAllSteps())) {
+      invalid = true;
+      steps.limitValidAt(-1);
+    }
+  }
+
+  /** Frees the rows of a transaction that has ended. */
+  void dropRows() {
+    listed = null;
+  }
+
+  /** Starts recording the rows of a write. Returns null for another step, and in a script. */
+  RowRecorder record(StepRanges step) {
+    return listed != null && step != null && step.writes() ? listed.record(step, script) : null;
+  }
+
+  /** See {@link ListedRows#list}. */
+  StepListing list(RowRecorder recorder, StepRanges write, SessionValues before) throws SQLException {
+    return listed.list(recorder, write, before, script, ran::get);
+  }
+
+  /** Adds the rows that the last step has written and locked, or else becomes a script. */
+  void listLastStep(boolean succeeded, StepListing rows, boolean inPlace) throws SQLException {
+    List<Lock> locked = locks.rows.takeRecent();
+    ExecutedStep step = steps.list().getLast();
+    if (listsRows()) {
+      // Only a long transaction runs its savepoint statements, and it keeps no track of them.
+      boolean isListed =
+          rows == null
+              ? !succeeded || step.isPlainQuery
+              : listed.add(step, rows, inPlace ? script : null);
+      if (!isListed || !listed.addLocked(locked)) {
+        becomeScript();
+      }
     }
   }
 
@@ -359,6 +439,10 @@ final class WriterSession {
   void restart() throws SQLException {
     access.beginMarked(this, start.foreignKeys());
     ran.clear();
+    holdsListedRows = false;
+    if (listed != null) {
+      listed.noteRestart();
+    }
     invalid = false;
     progress.restart();
     script = context.newScript(start);
@@ -377,6 +461,9 @@ final class WriterSession {
     if (!ranges.renew()) {
       becomeLong(LongReason.HIDDEN_EFFECTS);
     }
+    if (listsRows() && !listed.suitSchema()) {
+      becomeScript();
+    }
     if (!access.isOpenFor(this)) {
       replayCost = 0;
       keepsAllWrites = false;
@@ -392,8 +479,11 @@ final class WriterSession {
     }
     if (isLong) {
       postponement.forbid();
-      runMissing(allSteps(), false, writesAffectedUpTo(latest));
-    } else if (!renewOrPostpone(latest)) {
+      noteAffectedWrites(latest);
+      if (!runMissing(allSteps(), false)) {
+        validate();
+      }
+    } else if (listed == null && !renewOrPostpone(latest)) {
       return;
     }
     postponement.end();
@@ -401,11 +491,14 @@ final class WriterSession {
     steps.schema.noteValidated();
   }
 
-  /** Returns the steps of a long transaction whose row locks others' commits may have outdated. */
-  private BitSet writesAffectedUpTo(long latest) throws SQLException {
-    return !locks.rows.isReadCommitted() || steps.definesSchema()
-        ? new BitSet(0)
-        : steps.dependencies().readersOf(changesUpTo(latest));
+  /** A long transaction does not find out which rows its writes pick on other data. */
+  private void noteAffectedWrites(long latest) throws SQLException {
+    if (listed == null
+        && locks.rows.isReadCommitted()
+        && !steps.definesSchema()
+        && steps.dependencies().readersOf(changesUpTo(latest)).intersects(steps.dependencies().effectiveSteps())) {
+      locks.rows.noteGap();
+    }
   }
 
   /** Reruns the steps that others' commits affect. Returns false if that is postponed. */
@@ -428,7 +521,7 @@ final class WriterSession {
     if (!ran.isEmpty()) {
       restart();
     }
-    runMissing(stale, true, steps.dependencies().readersOf(changes));
+    runMissing(stale, true);
     return true;
   }
 
@@ -451,7 +544,7 @@ final class WriterSession {
   }
 
   /** Reruns a step, and finds its key ranges anew. */
-  private CommandResult renew(int number, ExecutedStep step)
+  private void renew(int number, ExecutedStep step)
       throws SQLException, Interrupted, TransactionLostException {
     // Another translation has other ranges, so it must come before the capture.
     translate(step);
@@ -459,7 +552,7 @@ final class WriterSession {
       try (CallCapture call = capture(step.ranges)) {
         CommandResult result = runAgain(number, step);
         step.renew(call.effectsOf(result));
-        return result;
+        return;
       }
     }
     ChangeCapture capture = access.connection().capture();
@@ -475,7 +568,6 @@ final class WriterSession {
         capture.afterRun();
         step.renew(capture.finish(false));
       }
-      return result;
     } finally {
       capture.abort();
     }
@@ -506,15 +598,15 @@ final class WriterSession {
   void replay(BitSet writes) throws SQLException, Interrupted, TransactionLostException {
     StepDependencies dependencies = steps.dependencies();
     keepsAllWrites |= replayCost > 2 * steps.cost() && context.policy.isCostly(replayCost);
-    if (keepsAllWrites) {
-      runMissing(dependencies.effectiveSteps(), false, new BitSet(0));
-    } else if (!writes.isEmpty()) {
-      BitSet needed = dependencies.withTheirNeeds(writes, ran);
+    BitSet needed = keepsAllWrites ? dependencies.effectiveSteps() : writes;
+    if (!keepsAllWrites && !writes.isEmpty()) {
+      needed = dependencies.withTheirNeeds(writes, ran);
       boolean isInOrder = ran.isEmpty() || followsOnRan(needed);
-      runMissing(
-          isInOrder ? needed : dependencies.withTheirNeeds(writes, new BitSet(0)),
-          false,
-          new BitSet(0));
+      needed = isInOrder ? needed : dependencies.withTheirNeeds(writes, new BitSet(0));
+    }
+    if (!runMissing(needed, false)) {
+      validate();
+      replay(writes);
     }
   }
 
@@ -529,9 +621,9 @@ final class WriterSession {
    * Runs those of the steps that are not in place, in their order.
    *
    * @param renews whether to find their key ranges anew, because they may now touch other rows
-   * @param affected the steps whose data has changed, and whose rows must be locked anew
+   * @return false if listed rows no longer fit, so that the transaction has become a script
    */
-  private void runMissing(BitSet needed, boolean renews, BitSet affected)
+  private boolean runMissing(BitSet needed, boolean renews)
       throws SQLException, Interrupted, TransactionLostException {
     if (!followsOnRan(needed)) {
       restart();
@@ -539,7 +631,7 @@ final class WriterSession {
     BitSet missing = (BitSet) needed.clone();
     missing.andNot(ran);
     if (missing.isEmpty()) {
-      return;
+      return true;
     }
     access.unmark();
     context.counters.count(Event.REPLAY);
@@ -547,14 +639,18 @@ final class WriterSession {
     long began = System.nanoTime();
     for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
       ExecutedStep step = steps.list().get(i);
-      try (RowWatch watch = affected.get(i) ? watch(step.ranges) : null) {
-        CommandResult result = renews ? renew(i, step) : runAgain(i, step);
-        if (watch != null) {
-          locks.rows.follow(watch.needs(result, List.of(), step.ranges::coarseChanges));
-        }
-      }
       if (renews) {
+        List<KeyRange> locked = step.changes;
+        renew(i, step);
         dependencies.renew(step);
+        if (!step.changesOnly(locked)) {
+          // It may have picked other rows than it has locked, so the commit breaks their locks.
+          locks.rows.noteGap();
+        }
+      } else if (listed == null || step.isSavepoint()) {
+        runAgain(i, step);
+      } else if (!storeAgain(step)) {
+        return false;
       }
     }
     long cost = steps.costOf(missing);
@@ -562,6 +658,21 @@ final class WriterSession {
     if (context.policy.isCostly(cost)) {
       longWork.replayed(System.nanoTime() - began);
     }
+    return true;
+  }
+
+  private boolean storeAgain(ExecutedStep step) throws SQLException, Interrupted {
+    holdsListedRows = true;
+    if (step.listed != null) {
+      context.counters.count(Event.REPLAYED_STEP);
+      if (!listed.replay(step.listed, script)) {
+        access.rollback();
+        becomeScript();
+        return false;
+      }
+    }
+    ran.set(step.position);
+    return true;
   }
 
   private CommandResult runAgain(int number, ExecutedStep step)

@@ -301,8 +301,9 @@ abstract class WriterWorkspace implements Workspace {
    *
    * @param taken the record of the request that the transaction keeps for replaying it; null if the
    *     statements were rolled back
+   * @param rows the rows of a write that has succeeded, or null if they are not listed
    */
-  record Run(CommandResult result, ExecutedStep taken, int statementsRun, long cpuNanos) {
+  record Run(CommandResult result, ExecutedStep taken, int statementsRun, long cpuNanos, StepListing rows) {
     StepOutcome outcome() {
       return taken == null ? new Unrecorded(result) : new Recorded(result, taken.step.seen());
     }
@@ -325,8 +326,10 @@ abstract class WriterWorkspace implements Workspace {
       List<StatementCommand> statements = step.large().form(step.statements());
       script.setStatementsRun(steps.nextStatement());
       script.fuel().fill(Fuel.UNLIMITED);
+      SessionValues before = script.values();
       CommandResult result;
-      try {
+      RowRecorder recorder = session.record(ranges);
+      try (recorder) {
         numbers.beforeStep(runner, statements);
         runner.sendRowsTo(step.large().sink());
         result =
@@ -344,7 +347,7 @@ abstract class WriterWorkspace implements Workspace {
       boolean isVoid = numbers.lacked(runner) || refused;
       if (isVoid || !step.large().turnsOutLarge(statements, result)) {
         if (isVoid || !step.counts(result, steps.limits) || session.postponement.discards(result)) {
-          return new Run(result, null, 0, 0);
+          return new Run(result, null, 0, 0, null);
         }
         Step digested = new Step(statements, runner.digestOf(result));
         long cpuNanos = ProcessorTime.coarseNanos() - began;
@@ -355,17 +358,25 @@ abstract class WriterWorkspace implements Workspace {
           taken.keyedTable = drawing.table();
           taken.lastKey = drawing.firstKey() + statements.get(0).call().parameterRows().size() - 1;
         }
-        return new Run(result, taken, script.statementsRun(), cpuNanos);
+        StepListing rows =
+            recorder != null && result instanceof CommandResult.Executed
+                ? session.list(recorder, ranges, before)
+                : null;
+        return new Run(result, taken, script.statementsRun(), cpuNanos, rows);
       }
     }
   }
 
-  StepOutcome add(Run run, BitSet needs, NewStep step, boolean inPlace) {
+  StepOutcome add(Run run, BitSet needs, NewStep step, boolean inPlace) throws SQLException {
+    if (run.rows != null) {
+      run.taken.reads = run.taken.ranges.withWholeRows(run.taken.reads);
+    }
     steps.dependencies().noteNeeds(run.taken, needs);
     steps.add(run.taken, step.bytes(), run.statementsRun, run.cpuNanos);
     if (inPlace) {
       session.ranLastStep();
     }
+    session.listLastStep(run.result instanceof CommandResult.Executed, run.rows, inPlace);
     return run.outcome();
   }
 

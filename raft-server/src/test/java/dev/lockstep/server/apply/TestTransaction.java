@@ -220,7 +220,12 @@ public final class TestTransaction {
                 && failed.sqlState().equals("40001")) {
               provisional.refused();
             }
-            provisional.committed();
+            if (result instanceof CommandResult.OverBudget) {
+              provisional.commitReturned();
+              provisional.endRequest();
+            } else {
+              provisional.committed();
+            }
             super.applied(index, result);
           }
 

@@ -207,7 +207,7 @@ final class CommandTest {
             TRANSACTION.steps(),
             0,
             answer,
-            HeldLocks.NONE),
+            HeldLocks.NONE, null),
         "06 04 04 73686f70 "
             + SESSION_HEX
             + "06 e807 0000000000000003 00 08 01"
@@ -221,7 +221,7 @@ final class CommandTest {
 
     check(
         new TransactionCommand(
-            "shop", SESSION, 6, 1_000, 3, 0, 0, true, steps, 0, Done.INSTANCE, locks),
+            "shop", SESSION, 6, 1_000, 3, 0, 0, true, steps, 0, Done.INSTANCE, locks, null),
         "07 04 04 73686f70 "
             + SESSION_HEX
             + "06 e807 0000000000000003 00 20 01"
@@ -248,6 +248,22 @@ final class CommandTest {
   @Test
   void aNoteOfLockHoldersHasFixedBytes() {
     check(new NoteLockHolders("shop", List.of(3L)), "07 13 04 73686f70 01 0000000000000003");
+  }
+
+  @Test
+  void aCommitOfListedRowsHasFixedBytes() {
+    StatementCommand write = new StatementCommand(new StatementCall("I"), Kind.CHANGE);
+    List<Step> steps = List.of(new Step(List.of(write, write), new Digest(0, 2)));
+    RowListing listing = new RowListing(List.of(new RowListing.OldRows("Q", List.of(-1L), 9)), 1, true, 2, 3);
+
+    check(
+        new TransactionCommand(
+            "shop", SESSION, 6, 1_000, 3, 0, 0, true, steps, 0, Done.INSTANCE, HeldLocks.NONE, listing),
+        "07 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 00 10 01"
+            + " 0000000000000000 0000000000000002 02 10 00 01 49 00 01 10 00 818040 00 01"
+            + " 01 01 51 01 01 0000000000000009 02 01 04 06");
   }
 
   @Test

@@ -131,8 +131,21 @@ final class JobBesideDefinitionsTest extends TransactionFixture {
   }
 
   @Test
-  void writeThroughAReplacedViewNeedsTheWritesOfItsNewTable() throws Exception {
+  void writeThroughAViewKeepsItsRowsWhenTheViewIsReplaced() throws Exception {
     TestTransaction job = job(Isolation.READ_COMMITTED);
+    job.step("UPDATE stock SET n = 7 WHERE name = 'a'");
+    job.step("INSERT INTO audit SELECT max(n) FROM shown");
+    define("DROP VIEW chosen; CREATE VIEW chosen AS SELECT n FROM stock");
+
+    assertThat(rowsOf(job.step("SELECT n FROM audit"))).containsExactly("0");
+    commit(job);
+    assertThat(stored("SELECT n FROM audit")).containsExactly("0");
+  }
+
+  @Test
+  void scriptThroughAReplacedViewNeedsTheWritesOfItsNewTable() throws Exception {
+    TestTransaction job = job(Isolation.READ_COMMITTED);
+    job.provisional.statements().claimTablesIn("audit");
     job.step("UPDATE stock SET n = 7 WHERE name = 'a'");
     job.step("INSERT INTO audit SELECT max(n) FROM shown");
     define("DROP VIEW chosen; CREATE VIEW chosen AS SELECT n FROM stock");
@@ -190,7 +203,7 @@ final class JobBesideDefinitionsTest extends TransactionFixture {
     TestTransaction job = job(Isolation.READ_COMMITTED);
     define(definition);
 
-    assertLost("40001", job::commit);
+    assertLost("40001", () -> commitUntilDecided(job));
     assertThat(job.provisional.schema().partInConflict()).isEqualTo(SchemaChange.POSSIBLE_CAUSE);
   }
 }

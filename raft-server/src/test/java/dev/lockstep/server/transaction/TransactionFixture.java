@@ -113,6 +113,19 @@ abstract class TransactionFixture {
     cluster.assertEqual();
   }
 
+  /** Commits as a node does, which proposes anew what replicas return. Gives the number of entries. */
+  final int commitUntilDecided(TestTransaction transaction) throws Exception {
+    for (int entries = 1; ; entries++) {
+      assertThat(transaction.commit()).as("a commit is proposed").isTrue();
+      cluster.deliverAll();
+      cluster.assertEqual();
+      if (!(transaction.committed() instanceof CommandResult.OverBudget)) {
+        assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
+        return entries;
+      }
+    }
+  }
+
   final List<String> stored(String query) throws SQLException {
     return cluster.leader.query(query);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.catalog;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -14,11 +15,7 @@ import java.util.function.Supplier;
 /** The routines and function triggers of one {@link Schema}. Names are compared without case. */
 public final class Routines {
 
-  /** Begins the names of the SQLite triggers that are derived from BEFORE triggers. */
-  public static final String DERIVED_PREFIX = "lockstep_before_";
 
-  /** Begins the names of those that are derived from exclusion constraints. */
-  public static final String EXCLUSION_PREFIX = "lockstep_exclude_";
 
   /** The routines of each name in lower case. */
   private final Map<String, List<SchemaObject>> overloads = new TreeMap<>();
@@ -114,8 +111,8 @@ public final class Routines {
   }
 
   public static boolean isDerivedTrigger(String name) {
-    return name.startsWith(DERIVED_PREFIX)
-        || name.startsWith(EXCLUSION_PREFIX)
+    return name.startsWith(InternalTables.DERIVED_PREFIX)
+        || name.startsWith(InternalTables.EXCLUSION_PREFIX)
         || name.startsWith(SequenceUpdate.LIMIT_PREFIX);
   }
 }

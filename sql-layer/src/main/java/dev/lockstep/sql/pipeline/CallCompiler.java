@@ -199,7 +199,7 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     translate(view.reading());
     List<AnalyzedStatement> writes = new ArrayList<>();
     for (String write : List.of(view.emptying(), view.filling())) {
-      writes.add(new Lowering(compiler).ofStatement(Expansion.parse(write)));
+      writes.add(new Lowering(compiler).ofStatement(Expansion.parse(write)).asEmptying());
     }
     return writes;
   }

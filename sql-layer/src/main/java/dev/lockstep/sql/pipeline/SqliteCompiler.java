@@ -248,15 +248,14 @@ public final class SqliteCompiler {
    */
   AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
     String guarded = StandardSql.guardedTruncation(delete.sql(), catalog());
-    return guarded == null
-        ? delete
-        : facts(
+    AnalyzedStatement checked = guarded == null ? delete : facts(
                 StatementShape.of(guarded),
                 true,
                 NodeValues.NONE,
                 Program.explain(connection, guarded),
                 null)
             .withPlain(delete.plain());
+    return checked.asEmptying();
   }
 
   ErrorLocation place(StatementShape shape, SqlError error) throws SQLException {

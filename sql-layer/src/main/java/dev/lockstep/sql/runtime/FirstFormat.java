@@ -238,5 +238,8 @@ public final class FirstFormat {
    */
   public static final int UPGRADE_GUARDS = 7;
 
+  /** A commit can list the rows that its transaction has written. */
+  public static final int LISTED_ROWS = 7;
+
   private FirstFormat() {}
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.ddl.plan;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.TableModel;
@@ -50,7 +51,7 @@ public record ExclusionChecks(ExclusionIndex index, CatalogTable table) {
 
   private void add(
       Map<String, String> triggers, String kind, String event, String when, String step) {
-    String name = Routines.EXCLUSION_PREFIX + kind + "_" + index.name();
+    String name = InternalTables.EXCLUSION_PREFIX + kind + "_" + index.name();
     triggers.put(
         name,
         "CREATE TRIGGER %s %s ON %s WHEN %s BEGIN %s; END"

@@ -221,6 +221,16 @@ public final class KeyRange {
     return parts;
   }
 
+  /** Returns the layout of the row that this range names by its rowid, or null if it names none. */
+  public RowLayout rowLayout() {
+    return namesRow() && uniqueKey() instanceof Long ? layout.rowLayout() : null;
+  }
+
+  /** Whether this range has all columns of its rows. */
+  public boolean hasAllColumns() {
+    return columns == Table.ALL;
+  }
+
   /** Returns this range of {@linkplain #namesRow one row} without the values of its other keys. */
   public KeyRange rowAlone() {
     Interval[] key = new Interval[intervals.length];

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.facts.rows.Schema.Row;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -21,7 +22,7 @@ record ParsedInsert(
       "SELECT sql FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?"
           // These do no more than the actions of foreign keys.
           + " AND name NOT GLOB '"
-          + Routines.DERIVED_PREFIX
+          + InternalTables.DERIVED_PREFIX
           + "*'";
 
   /**

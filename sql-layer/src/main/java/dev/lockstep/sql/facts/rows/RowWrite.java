@@ -39,6 +39,13 @@ record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRow
             : List.of(new Term.NewRowid(Term.Literal.NULL)));
   }
 
+  /** Whether this is an insert that gives no row its rowid. */
+  boolean alwaysChoosesRowid() {
+    return !newRowids.isEmpty()
+        && newRowids.stream().allMatch(rowid -> rowid.given().origin().equals(Term.Literal.NULL))
+        && rows.conditions.getFirst().bounds().getFirst().size() == newRowids.size();
+  }
+
   boolean mayChooseRowid(List<Object[]> parameterRows) {
     if (newRowids.isEmpty()) {
       return false;

@@ -169,6 +169,9 @@ public final class Schema {
         table.notNull.add(column);
       }
       table.hasGeneratedColumns |= row.number(2) != 0;
+      if (row.number(2) == 0 && column != Table.ROWID) {
+        table.givenColumns.add(row.text(0));
+      }
       if (row.number(2) == VIRTUAL) {
         table.virtual |= Table.bit(column);
       } else {

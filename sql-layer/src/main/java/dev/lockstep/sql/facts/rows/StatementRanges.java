@@ -1,5 +1,6 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.RecentPrograms;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
@@ -86,8 +87,8 @@ public final class StatementRanges {
   /** The ranges of each statement if this is a program, otherwise null. Set once. */
   private Map<String, StatementRanges> parts;
 
-  /** This UPDATE or DELETE in parts, or null. Set once. */
-  private SearchedWrite searchedWrite;
+  /** See {@link #rowByRow()}. Set once. */
+  private String rowByRow;
 
   /** Null unless this is an upsert that may leave a stored row as it is. Set once. */
   WatchedUpsert upsert;
@@ -148,7 +149,11 @@ public final class StatementRanges {
     StatementRanges ranges = find(sql, code, schema, exact != null);
     ranges.sequences = sequencesOf(code, schema);
     ranges.returnedRowid = ranges.findReturnedRowid(sql, schema);
-    ranges.searchedWrite = SearchedWrite.of(sql, ranges.writes, ranges.scans, code);
+    if (code.stream().anyMatch(op -> op.is("Clear") && op.start() == 0)) {
+      List<SqlToken> tokens = SqlTokens.of(sql);
+      int last = tokens.size() - (tokens.getLast().isSymbol(sql, ';') ? 2 : 1);
+      ranges.rowByRow = sql.substring(0, tokens.get(last).end()) + " WHERE 1";
+    }
     ranges.upsert =
         code.stream().anyMatch(op -> op.is("NoConflict") || op.is("NotExists"))
             ? WatchedUpsert.of(sql, ranges::writtenTable)
@@ -157,7 +162,6 @@ public final class StatementRanges {
     if (ranges.withPrefixes != null) {
       ranges.withPrefixes.upsert = ranges.upsert;
       ranges.withPrefixes.otherRows = ranges.otherRows;
-      ranges.withPrefixes.searchedWrite = ranges.searchedWrite;
       ranges.withPrefixes.sequences = ranges.sequences;
       ranges.withPrefixes.returnedRowid = ranges.returnedRowid;
     }
@@ -205,9 +209,34 @@ public final class StatementRanges {
     return parts;
   }
 
-  /** Returns null unless this is an UPDATE or DELETE that can be restricted to its rows. */
-  public SearchedWrite searchedWrite() {
-    return searchedWrite;
+  /**
+   * If SQLite would empty a table without showing its rows to the update hook, returns this DELETE
+   * with a condition that prevents that. Otherwise returns null.
+   */
+  public String rowByRow() {
+    return rowByRow;
+  }
+
+  /** Returns the layout of a table that the statement writes, or null if no rowid names its rows. */
+  public RowLayout layoutOf(String table) {
+    Table written = writtenTable(table);
+    return written == null ? null : written.rowLayout();
+  }
+
+  /** Whether the statement may give a rowid to a row that it inserts into the table. */
+  public boolean mayGiveRowid(String table) {
+    return parts != null
+        ? parts.values().stream().anyMatch(part -> part.mayGiveRowid(table))
+        : writes.stream()
+            .filter(write -> write.kind() == Kind.INSERT && write.table().name.equals(table))
+            .anyMatch(write -> !write.alwaysChoosesRowid());
+  }
+
+  /** Whether the statement is one insert that reads only to check its keys and foreign keys. */
+  public boolean readsOnlyToCheck() {
+    return writes.size() == 1
+        && scans.stream().filter(scan -> !scan.checksUniqueness).count()
+            <= writes.getFirst().table().foreignKeys.size();
   }
 
   private Table writtenTable(String name) {
@@ -264,10 +293,6 @@ public final class StatementRanges {
     return keys;
   }
 
-  /** Whether the statement may call {@code nextval()}. */
-  public boolean usesSequences() {
-    return !sequences.isEmpty();
-  }
 
   /** Whether the statement only computes values. */
   public boolean usesNoTable() {

@@ -53,6 +53,9 @@ final class Table {
   final String name;
   final List<String> columns = new ArrayList<>();
 
+  /** The columns that an INSERT can give, except for the rowid. */
+  final List<String> givenColumns = new ArrayList<>();
+
   /** The indexed columns, starting with the rowid if the table has one. */
   final List<Axis> axes = new ArrayList<>();
 
@@ -105,6 +108,7 @@ final class Table {
 
   private String pointQuery;
   private String axesText;
+  private RowLayout rowLayout;
 
   Table(String name) {
     this.name = name.intern();
@@ -179,6 +183,16 @@ final class Table {
   String pointQuery(List<String> key) {
     return "SELECT %s FROM main.%s WHERE %s IS ?"
         .formatted(axisNames(), quoted(name), String.join(" IS ? AND ", key));
+  }
+
+  /** Returns null if no rowid names the rows. */
+  RowLayout rowLayout() {
+    RowLayout layout = rowLayout;
+    if (layout == null && hasRowid && rowidName != null) {
+      layout = new RowLayout(this);
+      rowLayout = layout;
+    }
+    return layout;
   }
 
   /** Returns the indexed columns as the result list of a SELECT. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.legacy.schema;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record RoutineView(
     String name, String definition, @Nullable String comment, boolean isEnabled) {
   public static final String ROUTINE_PREFIX = "lockstep_routine_";
-  public static final String TRIGGER_PREFIX = "lockstep_trigger_";
+  public static final String TRIGGER_PREFIX = InternalTables.TRIGGER_VIEW_PREFIX;
 
   private static final String MARK = FormatGate.mark("a stored routine");
   private static final String OVERLOAD_MARK = FormatGate.mark(5, "an overloaded routine");

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  * @param sharesLock whether it has FOR SHARE or is a LOCK TABLE
  * @param sharedRows the rows that FOR SHARE locks at READ COMMITTED. If it is null although the
  *     statement {@code sharesLock}, the commit must certify the transaction's queries
+ * @param emptiesTable whether it has a TRUNCATE or a REFRESH, which must leave no row of others
  * @param cost the estimated cost
  * @param mode the conversions and warnings added by the SQL mode
  * @param waitClause the query's WAIT clause, which is not part of {@code sql}; or null
@@ -65,6 +66,7 @@ public record AnalyzedStatement(
     RowLock lock,
     boolean sharesLock,
     RowLock sharedRows,
+    boolean emptiesTable,
     StatementCost cost,
     ModeEffects mode,
     WaitClause waitClause,
@@ -157,6 +159,11 @@ public record AnalyzedStatement(
   /** Returns a copy with the given row lock. */
   public AnalyzedStatement withLock(RowLock rows) {
     return copy().lock(rows).build();
+  }
+
+  /** Returns a copy that {@link #emptiesTable}. */
+  public AnalyzedStatement asEmptying() {
+    return copy().emptiesTable(true).build();
   }
 
   /** Returns a copy that {@link #sharesLock}, with these {@link #sharedRows}. */

@@ -171,6 +171,7 @@ public record ProgramFacts(
         .program(this)
         .writes(writes)
         .sharesLock(all.stream().anyMatch(AnalyzedStatement::sharesLock))
+        .emptiesTable(all.stream().anyMatch(AnalyzedStatement::emptiesTable))
         .parameterCount(code.parameters())
         .usesLastInsertRowid(all.stream().anyMatch(AnalyzedStatement::usesLastInsertRowid))
         .usesChanges(all.stream().anyMatch(AnalyzedStatement::usesChanges))

@@ -26,6 +26,7 @@ public final class StatementBuilder {
   private AccessChange access;
   private RowLock lock;
   private boolean sharesLock;
+  private boolean emptiesTable;
   private RowLock sharedRows;
   private StatementCost cost = StatementCost.UNKNOWN;
   private ModeEffects mode = ModeEffects.NONE;
@@ -60,6 +61,7 @@ public final class StatementBuilder {
     access = original.access();
     lock = original.lock();
     sharesLock = original.sharesLock();
+    emptiesTable = original.emptiesTable();
     sharedRows = original.sharedRows();
     cost = original.cost();
     mode = original.mode();
@@ -154,6 +156,11 @@ public final class StatementBuilder {
     return this;
   }
 
+  StatementBuilder emptiesTable(boolean value) {
+    emptiesTable = value;
+    return this;
+  }
+
   StatementBuilder sharesLock(boolean value) {
     sharesLock = value;
     return this;
@@ -215,6 +222,7 @@ public final class StatementBuilder {
         lock,
         sharesLock,
         sharedRows,
+        emptiesTable,
         cost,
         mode,
         waitClause,

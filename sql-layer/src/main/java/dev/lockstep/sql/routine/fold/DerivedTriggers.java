@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ForeignKey;
@@ -105,7 +106,7 @@ public final class DerivedTriggers {
           "ON CONFLICT REPLACE in table %s would skip a BEFORE trigger; remove the clause"
               .formatted(table.name()));
     }
-    String name = Routines.DERIVED_PREFIX + kind + "_" + table.name();
+    String name = InternalTables.DERIVED_PREFIX + kind + "_" + table.name();
     derived.put(
         name,
         "CREATE TRIGGER %s BEFORE %s ON %s%s BEGIN %s; END"

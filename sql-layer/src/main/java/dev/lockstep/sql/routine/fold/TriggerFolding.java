@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Namespace;
@@ -151,7 +152,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
   void refuseReplace(StatementTree.Target target) throws StatementException, SQLException {
     if (target.resolution() == Resolution.REPLACE
         && catalog.triggers(target.table()).stream()
-            .anyMatch(trigger -> trigger.name().startsWith(Routines.DERIVED_PREFIX))) {
+            .anyMatch(trigger -> trigger.name().startsWith(InternalTables.DERIVED_PREFIX))) {
       throw Refusal.unsupported(
           "REPLACE on %s would skip a BEFORE trigger; use INSERT … ON CONFLICT"
               .formatted(target.table()));

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.runtime.function;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.Collection;
@@ -72,6 +74,20 @@ public final class TakenNumbers {
   public TakenNumbers withRowid(int statement, String sql, long rowid, boolean isRepeated) {
     long now = 2L * statement + 1;
     return new TakenNumbers(without(sql, now, SEQUENCES_MAX), now, null, sql, rowid, isRepeated);
+  }
+
+  /** Adds the numbers that {@code later} has gained since it was {@code former}. */
+  @SuppressWarnings("ReferenceEquality")
+  public TakenNumbers withGain(TakenNumbers former, TakenNumbers later) {
+    Deque<TakenNumbers> gained = new ArrayDeque<>();
+    for (TakenNumbers each = later; each != former && each != NONE; each = each.earlier) {
+      gained.push(each);
+    }
+    TakenNumbers all = this;
+    for (TakenNumbers each : gained) {
+      all = new TakenNumbers(all, each.time, each.sequence, each.insert, each.number, each.repeatsRowid);
+    }
+    return all;
   }
 
   /** Returns the latest number of any of the sequences, or null if that is unknown. */

@@ -16,6 +16,15 @@ public final class InternalTables {
   /** The prefix of the tables that hold the entries of inverted indexes. */
   public static final String POSTINGS_PREFIX = PREFIX + "postings_";
 
+  /** Begins the names of the views that store triggers with functions. */
+  public static final String TRIGGER_VIEW_PREFIX = "lockstep_trigger_";
+
+  /** Begins the names of the SQLite triggers that are derived from BEFORE triggers. */
+  public static final String DERIVED_PREFIX = "lockstep_before_";
+
+  /** Begins the names of those that are derived from exclusion constraints. */
+  public static final String EXCLUSION_PREFIX = "lockstep_exclude_";
+
   /** A connection that may create internal tables, although SQLite reserves their names. */
   public interface Writer {
     Connection connection();

@@ -57,11 +57,17 @@ public final class DeferredEvents {
     }
   }
 
+  /** Is told each change of the table, after it has run. */
+  public interface Observer {
+    void changed(String sql, Object[] values) throws SQLException;
+  }
+
   private interface RowReader<T> {
     T read(ResultSet row) throws SQLException;
   }
 
   private final SqliteWriter writer;
+  private Observer observer;
 
   DeferredEvents(SqliteWriter writer) {
     this.writer = writer;
@@ -72,6 +78,16 @@ public final class DeferredEvents {
     if (!hasTable()) {
       writer.createInternalTable(CREATE_TABLE);
     }
+  }
+
+  /** Sets the observer, or removes it with null. */
+  public void reportTo(Observer next) {
+    observer = next;
+  }
+
+  /** Whether a reported change adds a row. */
+  public static boolean addsRow(String sql) {
+    return sql.equals(ADD) || sql.equals(SET);
   }
 
   public boolean hasTable() throws SQLException {
@@ -116,6 +132,9 @@ public final class DeferredEvents {
       Stepping.start(statement, values);
     } finally {
       Stepping.reset(statement);
+    }
+    if (observer != null) {
+      observer.changed(sql, values);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.catalog.Routines;
@@ -77,7 +78,7 @@ final class TriggerFoldingTest {
   @Test
   void unrelatedDefinitionLeavesTheDerivedTriggersAlone() throws Exception {
     assertThat(analyzer.analyze("ALTER TABLE rate ADD label text").statements())
-        .noneMatch(statement -> statement.sql().contains(Routines.DERIVED_PREFIX));
+        .noneMatch(statement -> statement.sql().contains(InternalTables.DERIVED_PREFIX));
   }
 
   private AnalyzedStatement analyze(String sql) throws Exception {

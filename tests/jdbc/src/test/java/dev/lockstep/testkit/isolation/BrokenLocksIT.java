@@ -104,10 +104,9 @@ final class BrokenLocksIT extends RowLocksFixture {
     assertThat(outcome(reader, "SELECT priority FROM job")).isEqualTo("40001");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {PLAIN, CERTIFIED})
-  void callThatPicksAnotherRowAtItsCommitBreaksItsLock(String properties) throws SQLException {
-    Connection caller = begin(properties);
+  @Test
+  void certifiedCallThatPicksAnotherRowAtItsCommitBreaksItsLock() throws SQLException {
+    Connection caller = begin(CERTIFIED);
     run(caller, "CALL urgent()");
     run(auto, "UPDATE item SET n = 0 WHERE id = 1");
     Connection first = withOnlyChild();
@@ -116,6 +115,19 @@ final class BrokenLocksIT extends RowLocksFixture {
 
     assertThat(outcome(first, "commit")).isEqualTo("40001");
     assertThat(run(auto, CHILDREN)).isEqualTo("1");
+  }
+
+  @Test
+  void callStaysWithTheRowThatItHasPicked() throws SQLException {
+    Connection caller = begin(PLAIN);
+    run(caller, "CALL urgent()");
+    run(auto, "UPDATE item SET n = 0 WHERE id = 1");
+    Connection first = withOnlyChild();
+
+    caller.commit();
+    first.commit();
+
+    assertThat(run(auto, "SELECT string_agg(item::text, ' ' ORDER BY item) FROM line")).isEqualTo("1 300");
   }
 
   @Test
@@ -237,8 +249,16 @@ final class BrokenLocksIT extends RowLocksFixture {
   void copiedValueThatWasReadCannotChangeAtTheCommit(String copy) throws SQLException {
     Connection user = begin(PLAIN);
     run(user, copy);
-    run(user, "SELECT sum(n) FROM tag");
+    String seen = run(user, "SELECT sum(n) FROM tag");
+    run(auto, "UPDATE item SET n = n + 1 WHERE id = 1");
 
+    user.commit();
+    assertThat(run(auto, "SELECT sum(n) FROM tag")).isEqualTo(seen);
+
+    run(auto, "DELETE FROM tag WHERE name = 'copy'");
+    run(user, copy);
+    run(user, "SELECT sum(n) FROM tag");
+    run(user, "LOCK TABLE line");
     run(auto, "UPDATE item SET n = n + 1 WHERE id = 1");
 
     assertThat(outcome(user, "commit")).isEqualTo("40001");
@@ -247,7 +267,7 @@ final class BrokenLocksIT extends RowLocksFixture {
   @Test
   void rowidThatNamesAnotherRowGivesAConflict() throws SQLException {
     Connection user = begin(PLAIN);
-    run(user, "UPDATE note SET n = 1 WHERE n = 0");
+    run(user, "UPDATE note SET n = 1 WHERE n = 0 RETURNING body");
 
     run(connect(SERIALIZABLE), "DELETE FROM note; INSERT INTO note VALUES ('other', 0)");
 
@@ -256,10 +276,10 @@ final class BrokenLocksIT extends RowLocksFixture {
   }
 
   @Test
-  void failoverCertifiesWhatTheLocksHadProtected() throws Exception {
+  void failoverComparesAllThatTheClientSaw() throws Exception {
     Connection parent = withOnlyChild();
     Connection worker = begin(PLAIN);
-    run(worker, MOST_URGENT);
+    run(worker, MOST_URGENT + " RETURNING id");
     Connection undisturbed = begin(PLAIN);
     run(undisturbed, "UPDATE tag SET n = 1 WHERE n = (SELECT min(n) FROM tag)");
     run(undisturbed, "SELECT count(*) FROM pair FOR SHARE");
