@@ -18,14 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ListedRowsTest extends TransactionFixture {
   private static final String CONTENT =
       """
-      SELECT 'item', id, n, pos || ':' || twice FROM item UNION ALL
-      SELECT 'part', id, item, code FROM part UNION ALL
-      SELECT 'link', item, part, NULL FROM link UNION ALL
-      SELECT 'tree', id, parent, NULL FROM tree UNION ALL
-      SELECT 'note', hex(body), n, NULL FROM note WHERE n >= 0 UNION ALL
-      SELECT 'event', n, NULL, NULL FROM event WHERE n >= 0 UNION ALL
-      SELECT 'pair', a, b, NULL FROM pair UNION ALL
-      SELECT 'watched', n, NULL, NULL FROM watched ORDER BY 1, 2, 3, 4
+      SELECT json_array('item', id, n, pos, code, twice) FROM item UNION ALL
+      SELECT json_array('part', id, item, code) FROM part UNION ALL
+      SELECT json_array('link', item, part) FROM link UNION ALL
+      SELECT json_array('tree', id, parent) FROM tree UNION ALL
+      SELECT json_array('note', typeof(body), hex(body), n) FROM note WHERE n >= 0 UNION ALL
+      SELECT json_array('event', n) FROM event WHERE n >= 0 UNION ALL
+      SELECT json_array('pair', a, b) FROM pair UNION ALL
+      SELECT json_array('watched', n) FROM watched ORDER BY 1
       """;
 
   @BeforeEach
@@ -184,7 +184,7 @@ final class ListedRowsTest extends TransactionFixture {
     first.step("UPDATE item SET extra = extra + 1 WHERE id = 1");
     commitUntilDecided(first);
 
-    assertThat(stored("SELECT n, extra FROM item WHERE id = 1")).containsExactly("2|8");
+    assertThat(stored("SELECT n || '|' || extra FROM item WHERE id = 1")).containsExactly("2|8");
     assertThat(scripts()).isZero();
 
     TestTransaction second = beginReadCommitted();
