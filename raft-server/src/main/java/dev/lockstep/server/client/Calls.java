@@ -491,13 +491,16 @@ final class Calls {
       RefusedException.throwIfAny(mayBlock ? null : Failures.busy("the leader has just changed"));
       LeaderChangeWaits.await(database, request, false);
     }
+    Runnable unlockRestarts = mayBlock ? writes.lockRestarts(request, execute, plan) : () -> {};
     if (!rowWaits.lock(request, execute, plan, foreignKeys, mayBlock)) {
+      unlockRestarts.run();
       Runnable end = rowWaits.beginTransaction(request);
       if (tryAsTransaction(request, execute, plan)) {
         return;
       }
       end.run();
       ModeAnswers.attach(request, plan);
+      writes.lockRestarts(request, execute, plan);
       rowWaits.lockOrBypass(request, execute, plan, foreignKeys);
     }
     writes.execute(request, execute, plan, traits, foreignKeys, mayBlock);

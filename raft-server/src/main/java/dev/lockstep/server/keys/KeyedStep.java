@@ -95,12 +95,6 @@ public final class KeyedStep {
     return firstKey == 0 ? withoutKeys() : withKeys(firstKey);
   }
 
-  /** Whether {@code nextval()} may have returned one of the keys while the transaction was away. */
-  public boolean mayRepeatNumber(RowidAllocator keys) {
-    return !areReserved
-        && keys.mayBeAnswered(table(), given, given + command.call().parameterRows().size() - 1);
-  }
-
   private long greatestKey(SqliteWriter writer) throws SQLException {
     try {
       return Stepping.queryLong(writer.prepare(insert.greatestKey()));

@@ -1,6 +1,5 @@
 package dev.lockstep.server.keys;
 
-import com.google.common.collect.Range;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.util.HashMap;
@@ -63,9 +62,6 @@ public final class RowidAllocator {
   }
 
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
-
-  /** For each table, the span of the keys that {@code nextval()} has returned on this node. */
-  private final Map<String, Range<Long>> answered = new HashMap<>();
 
   private final LongSupplier nanoTime;
 
@@ -144,27 +140,6 @@ public final class RowidAllocator {
     if (counter != null) {
       counter.pending = Math.max(0, counter.pending - count);
     }
-  }
-
-  /** Notes a key for {@code nextval()}, which a transaction that is yet to resume may hold too. */
-  public synchronized void noteAnswered(String table, long key) {
-    answered.merge(table, Range.singleton(key), Range::span);
-  }
-
-  synchronized boolean mayBeAnswered(String table, long first, long last) {
-    return answered.containsKey(table)
-        && answered.get(table).isConnected(Range.closed(first, last));
-  }
-
-  /** Whether an open transaction may have drawn this key. */
-  public boolean mayBeDrawn(String table, long key) {
-    return key > 0 && key <= greatestDrawn(table);
-  }
-
-  /** Returns the greatest key that an open transaction has drawn, or 0. */
-  public synchronized long greatestDrawn(String table) {
-    Counter counter = counters.get(table);
-    return counter == null ? 0 : counter.open.values().stream().reduce(0L, Math::max);
   }
 
   /** Releases the keys of a transaction that has committed or rolled back. */

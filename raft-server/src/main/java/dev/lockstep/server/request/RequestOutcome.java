@@ -98,7 +98,17 @@ public final class RequestOutcome {
    * idempotent, and must not block.
    */
   public void releaseOnAnswer(Runnable action) {
-    release = action;
+    Runnable earlier = release;
+    release =
+        earlier == null
+            ? action
+            : () -> {
+              try {
+                action.run();
+              } finally {
+                earlier.run();
+              }
+            };
     if (given() != null) {
       action.run();
     }

@@ -87,12 +87,8 @@ final class KeyCounter {
     waiting.add(demand);
   }
 
-  /**
-   * Returns the reservation to propose now, or null. Call {@link #reserved} when it has ended.
-   *
-   * @param unreserved the greatest key that an open transaction has without a reservation, or 0
-   */
-  Reservation nextReservation(long unreserved, long nanoTime) {
+  /** Returns the reservation to propose now, or null. Call {@link #reserved} when it has ended. */
+  Reservation nextReservation(long nanoTime) {
     if (isReserving || waiting.isEmpty()) {
       return null;
     }
@@ -103,21 +99,16 @@ final class KeyCounter {
     return new Reservation(
         demands.stream().mapToLong(Demand::count).sum()
             + (isBusy ? Math.min(recent, SPARE_MAX) : 0),
-        demands.stream().mapToLong(Demand::floor).reduce(unreserved, Math::max),
+        demands.stream().mapToLong(Demand::floor).reduce(0, Math::max),
         demands);
   }
 
-  /**
-   * Serves the demands of a reservation that has raised the counter to {@code last}.
-   *
-   * @param unreserved as in {@link #nextReservation}; it may have grown while the entry was in the
-   *     log
-   */
-  void reserved(Reservation reservation, long last, long unreserved, long nanoTime) {
+  /** Serves the demands of a reservation that has raised the counter to {@code last}. */
+  void reserved(Reservation reservation, long last, long nanoTime) {
     isReserving = false;
     long before = last - reservation.count;
     long taken = before == block.last ? Math.min(block.taken, before) : before;
-    block = new Block(Math.min(Math.max(taken, unreserved), last), last);
+    block = new Block(taken, last);
     // Those that came meanwhile need no further entry if the spare keys suffice.
     waiting.addAll(0, reservation.demands);
     waiting.removeIf(demand -> serve(demand, nanoTime));

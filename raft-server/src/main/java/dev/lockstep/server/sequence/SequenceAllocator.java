@@ -21,14 +21,15 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.execute.SchemaStamp;
-import dev.lockstep.server.keys.RowidAllocator;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.SequenceReservations;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -59,19 +60,13 @@ public final class SequenceAllocator {
   static final Failure SCHEMA_CHANGED =
       Failures.busy("the schema changed while numbers were reserved");
 
-  /** Makes the client retry, if a transaction has drawn keys while the write was in the log. */
-  private static final Failure KEY_DRAWN =
-      Failures.busy("a transaction may have taken the same key");
-
   private final ServedDatabase database;
   private final SequenceCache stock;
   private final SerialKeys serialKeys;
+  private final RestartLocks restartLocks;
 
-  /** Held from drawing keys to proposing their write, so that the log has the keys in order. */
-  private final Object drawing;
-
-  public SequenceAllocator(ServedDatabase database, SequenceCache stock, Object drawing) {
-    this.drawing = drawing;
+  public SequenceAllocator(ServedDatabase database, SequenceCache stock) {
+    this.restartLocks = new RestartLocks(database::clockMillis);
     this.database = database;
     this.stock = stock;
     this.serialKeys = new SerialKeys(database, this);
@@ -81,98 +76,121 @@ public final class SequenceAllocator {
     return serialKeys;
   }
 
-  /**
-   * The result of an attempt to allocate sequence values.
-   *
-   * @param failure why the client must try again, otherwise null
-   */
-  private record Outcome(List<NumberRange> ranges, Failure failure) {}
+  RestartLocks restartLocks() {
+    return restartLocks;
+  }
 
   /** Takes {@code count} values from the cache, or returns null. Does not block. */
-  public NumberRange drawAtOnce(String sequence, long count) {
+  NumberRange drawAtOnce(String sequence, long count) {
     return stock.take(sequence, count);
   }
 
   /**
    * Allocates {@code count} values, and waits until the allocation is applied.
    *
-   * @return the values, or null if the name is not a sequence, too few values remain, or the
-   *     sequence's table has triggers that may be slow
+   * @return the values, or null if the name is not a sequence, or too few values remain
    */
-  public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
+  NumberRange draw(Request request, SequenceReservations own, String sequence, long count)
+      throws RefusedException {
     database.requireLeader();
     SchemaStamp schema = database.replica().access().schema();
-    if (!isPlainlyShort(sequence, schema)) {
+    if (!isSequence(sequence, schema)) {
       return null;
     }
-    long term = database.log().status().term();
-    CompletableFuture<Outcome> drawn = new CompletableFuture<>();
-    stock.take(
-        sequence,
-        count,
-        range -> drawn.complete(new Outcome(List.of(range), null)),
+    CompletableFuture<NumberRange> drawn = new CompletableFuture<>();
+    Runnable proposal =
         () -> {
-          var unused = take(term, Map.of(sequence, count), schema.triggerDigest(), drawn::complete);
-        });
-    Outcome outcome = request.await(drawn);
-    if (outcome.failure() == null) {
-      return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
+          var _ =
+              write(
+                  database.log().status().term(),
+                  schema.triggerDigest(),
+                  List.of(update(SequenceUpdate.ofRange(sequence), count)),
+                  result -> {
+                    if (result instanceof CommandResult.OverBudget) {
+                      drawn.completeExceptionally(new RefusedException(SCHEMA_CHANGED));
+                    }
+                    List<NumberRange> ranges = rangesOf(List.of(Map.entry(sequence, count)), result);
+                    drawn.complete(ranges.isEmpty() ? null : ranges.get(0));
+                  },
+                  why -> drawn.completeExceptionally(new RefusedException(failureOf(why))));
+        };
+    return await(
+        request,
+        own,
+        drawn,
+        own.holdsLog() ? proposal : () -> stock.take(sequence, count, drawn::complete, proposal));
+  }
+
+  /** Sets the next value of a sequence, and waits until that is applied. */
+  void set(Request request, SequenceReservations own, String sequence, long next)
+      throws RefusedException {
+    SchemaStamp schema = database.replica().access().schema();
+    StatementCommand update = update(SequenceUpdate.ofSet(sequence), next);
+    if (!isSequence(sequence, schema)
+        || !(writeFor(request, own, schema.triggerDigest(), update)
+            instanceof CommandResult.Executed)) {
+      throw new RefusedException(SCHEMA_CHANGED);
     }
-    throw new RefusedException(outcome.failure());
   }
 
-  /** Takes the next number of a table's counter, and waits until that is applied. */
-  public long drawKey(Request request, SequenceUpdate.Query query) throws RefusedException {
+  /** Updates a table without triggers for a transaction, and waits until that is applied. */
+  CommandResult writeFor(Request request, SequenceReservations own, StatementCommand update)
+      throws RefusedException {
+    return writeFor(request, own, ANY_TRIGGERS, update);
+  }
+
+  private CommandResult writeFor(
+      Request request, SequenceReservations own, int triggerDigest, StatementCommand update)
+      throws RefusedException {
     database.requireLeader();
-    CompletableFuture<Outcome> drawn = new CompletableFuture<>();
-    takeKey(
-        query,
-        key -> drawn.complete(new Outcome(List.of(key), null)),
-        failure -> drawn.complete(new Outcome(List.of(), failure)));
-    Outcome outcome = request.await(drawn);
-    RefusedException.throwIfAny(outcome.failure());
-    return outcome.ranges().get(0).first();
+    CompletableFuture<CommandResult> written = new CompletableFuture<>();
+    return await(
+        request,
+        own,
+        written,
+        () -> {
+          var _ =
+              write(
+                  database.log().status().term(),
+                  triggerDigest,
+                  List.of(update),
+                  written::complete,
+                  why -> written.completeExceptionally(new RefusedException(failureOf(why))));
+        });
   }
 
-  /**
-   * Takes the next number of a table's counter, above the keys that open transactions have drawn.
-   */
+  /** Runs a proposal for a transaction, and waits for its outcome, which may be a refusal. */
+  private static <T> T await(
+      Request request, SequenceReservations own, CompletableFuture<T> outcome, Runnable proposal)
+      throws RefusedException {
+    try (SequenceReservations.Pause _ = own.pause()) {
+      own.pass(proposal);
+      request.await(outcome.handle((_, _) -> true));
+    }
+    if (outcome.isCompletedExceptionally()) {
+      throw (RefusedException) outcome.exceptionNow();
+    }
+    return outcome.resultNow();
+  }
+
+  /** Takes the next number of a table's counter for an autocommit query. */
   public void takeKey(
       SequenceUpdate.Query query, Consumer<NumberRange> taken, Consumer<Failure> failed) {
-    RowidAllocator keys = database.transactions().keys();
-    String table = query.sequence();
     serialKeys.returnSpareKeysOf(query.counter());
-    synchronized (drawing) {
-      long floor = keys.draw(table, 1);
-      if (floor > 0) {
-        keys.noteAnswered(table, floor);
-      }
-      var unused =
-          write(
-              database.log().status().term(),
-              ANY_TRIGGERS,
-              List.of(update(CounterUpdate.ofRange(query.counter()), floor)),
-              result -> {
-                keys.settle(table, Long.signum(floor));
-                List<NumberRange> key = rangesOf(List.of(Map.entry(table, 1L)), result);
-                key.forEach(range -> keys.noteAnswered(table, range.first()));
-                if (key.isEmpty()) {
-                  failed.accept(
-                      result instanceof CommandResult.Failed error
-                          ? Failures.failure(error)
-                          : SCHEMA_CHANGED);
-                } else if (key.get(0).first() != floor
-                    && keys.mayBeDrawn(table, key.get(0).first())) {
-                  failed.accept(KEY_DRAWN);
-                } else {
-                  taken.accept(key.get(0));
-                }
-              },
-              failure -> {
-                keys.settle(table, Long.signum(floor));
-                failed.accept(failureOf(failure));
-              });
-    }
+    write(
+        database.log().status().term(),
+        update(CounterUpdate.ofRange(query.counter()), 0L),
+        result -> {
+          List<NumberRange> key = rangesOf(List.of(Map.entry(query.sequence(), 1L)), result);
+          if (!key.isEmpty()) {
+            taken.accept(key.get(0));
+          } else if (result instanceof CommandResult.Failed error) {
+            failed.accept(Failures.failure(error));
+          } else {
+            failed.accept(SCHEMA_CHANGED);
+          }
+        },
+        failed);
   }
 
   private Failure failureOf(LogFailure failure) {
@@ -184,17 +202,25 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Returns whether the UPDATE that advances the sequence is certain to be fast. The UPDATE enters
-   * the log untested and cannot be cancelled, so a slow one would stall all replicas.
+   * Returns whether a name is that of a committed sequence. Refuses one whose UPDATE may be slow,
+   * because that enters the log untested and cannot be cancelled.
    */
-  private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
+  private boolean isSequence(String sequence, SchemaStamp schema) throws RefusedException {
     try {
       Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
       StatementCost cost = analysis.statements().get(0).cost();
       if (analysis.schemaVersion() != schema.version()) {
         throw new RefusedException(SCHEMA_CHANGED);
       }
-      return cost.loops() == StatementCost.Loops.NONE && cost.pairwiseCalls() == null;
+      if (cost.loops() != StatementCost.Loops.NONE || cost.pairwiseCalls() != null) {
+        throw new RefusedException(
+            Failures.statement(
+                SqlState.NOT_SUPPORTED,
+                "a transaction cannot use the sequence "
+                    + sequence
+                    + ", because a trigger on it may take long; drop that trigger"));
+      }
+      return true;
     } catch (StatementException e) {
       return false;
     } catch (SQLException e) {
@@ -228,27 +254,16 @@ public final class SequenceAllocator {
    */
   public CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
-    return take(term, counts, ANY_TRIGGERS, outcome -> taken.complete(outcome.ranges()))
-        .thenCompose(ended -> taken);
-  }
-
-  private CompletableFuture<?> take(
-      long term, Map<String, Long> counts, int triggerDigest, Consumer<Outcome> done) {
     List<Map.Entry<String, Long>> wanted = List.copyOf(counts.entrySet());
     return write(
-        term,
-        triggerDigest,
-        wanted.stream()
-            .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
-            .toList(),
-        result ->
-            done.accept(
-                new Outcome(
-                    rangesOf(wanted, result),
-                    triggerDigest != ANY_TRIGGERS && result instanceof CommandResult.OverBudget
-                        ? SCHEMA_CHANGED
-                        : null)),
-        failure -> done.accept(new Outcome(List.of(), failureOf(failure))));
+            term,
+            ANY_TRIGGERS,
+            wanted.stream()
+                .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
+                .toList(),
+            result -> taken.complete(rangesOf(wanted, result)),
+            _ -> taken.complete(List.of()))
+        .thenCompose(_ -> taken);
   }
 
   private static List<NumberRange> rangesOf(
@@ -276,17 +291,22 @@ public final class SequenceAllocator {
   CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
     return write(
         term,
-        ANY_TRIGGERS,
         unused.stream()
-            .map(range ->
-                update(
-                    SequenceUpdate.ofReturn(range.sequence()),
-                    range.first(),
-                    range.number(range.count()),
-                    range.increment()))
-            .toList(),
-        result -> {},
-        failure -> {});
+            .map(range -> returning(SequenceUpdate.ofReturn(range.sequence()), range))
+            .toList());
+  }
+
+  static StatementCommand returning(String sql, NumberRange unused) {
+    return update(
+        sql,
+        unused.first(),
+        unused.number(unused.count()),
+        unused.increment());
+  }
+
+  /** Proposes fast updates whose results do not matter. */
+  CompletableFuture<?> write(long term, List<StatementCommand> updates) {
+    return write(term, ANY_TRIGGERS, updates, _ -> {}, _ -> {});
   }
 
   static StatementCommand update(String sql, Object... parameters) {

@@ -1,11 +1,10 @@
 package dev.lockstep.server.sequence;
 
-import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.StatementRunner;
-import dev.lockstep.server.execute.StepNumbers;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -14,6 +13,7 @@ import dev.lockstep.server.sequence.KeyCounter.Block;
 import dev.lockstep.server.sequence.KeyCounter.Demand;
 import dev.lockstep.server.sequence.KeyCounter.Outcome;
 import dev.lockstep.server.sequence.KeyCounter.Reservation;
+import dev.lockstep.server.transaction.SequenceReservations;
 import dev.lockstep.server.transaction.TransactionKeys;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -49,31 +49,8 @@ public final class SerialKeys {
     this.allocator = allocator;
   }
 
-  /**
-   * Returns consecutive keys above a floor. Blocks until they are durable.
-   *
-   * @return null if the table's counter is near its end
-   */
-  NumberRange draw(
-      Request request, TransactionKeys own, SerialInserts.Target target, long count, long floor)
-      throws RefusedException, SQLException {
-    String table = target.table();
-    NumberRange spare = own.takeSpare(table, count, floor);
-    if (spare != null) {
-      return spare;
-    }
-    long drawn = count;
-    long first = takeSpare(own, target.declaredName(), count, floor);
-    if (first == 0) {
-      drawn += own.beforeReservation(table);
-      first = reserve(request, target.declaredName(), drawn, floor);
-    }
-    return first == 0
-        ? null
-        : own.take(table, new NumberRange(StepNumbers.keysOf(table), first, 1, drawn), count);
-  }
-
-  private long takeSpare(TransactionKeys own, String table, long count, long floor)
+  /** Takes consecutive spare keys above a floor, and returns the first; or 0 if there are too few. */
+  long takeSpare(TransactionKeys own, String table, long count, long floor)
       throws RefusedException, SQLException {
     Block block;
     synchronized (this) {
@@ -90,8 +67,14 @@ public final class SerialKeys {
     }
   }
 
-  private long reserve(Request request, String table, long count, long floor)
+  /**
+   * Reserves consecutive keys above a floor, in one entry with those of other transactions. Blocks.
+   *
+   * @return the first key, or 0 if the table's counter is near its end
+   */
+  long reserve(Request request, SequenceReservations own, String table, long count, long floor)
       throws RefusedException {
+    own.letOthersWrite();
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     synchronized (this) {
       KeyCounter counter = counterOf(table);
@@ -101,6 +84,29 @@ public final class SerialKeys {
     Outcome drawn = request.await(outcome);
     RefusedException.throwIfAny(drawn.failure());
     return drawn.first();
+  }
+
+  /** Like {@link #reserve}, with an entry that passes the transaction's hold on the log. */
+  long reserveAlone(
+      Request request, SequenceReservations own, String table, String sql, long count, long floor)
+      throws RefusedException {
+    long last = writeAlone(request, own, table, SequenceAllocator.update(sql, floor, count));
+    return last == 0 ? 0 : last - count + 1;
+  }
+
+  /** Sets a table's counter, and waits until that is applied. */
+  void set(Request request, SequenceReservations own, String table, long last)
+      throws RefusedException {
+    writeAlone(request, own, table, SequenceAllocator.update(CounterUpdate.ofSet(table), last));
+  }
+
+  private long writeAlone(
+      Request request, SequenceReservations own, String table, StatementCommand update)
+      throws RefusedException {
+    own.pass(() -> returnSpareKeysOf(table));
+    CommandResult result = allocator.writeFor(request, own, update);
+    RefusedException.throwIfAny(failureOf(result));
+    return lastKeyOf(result);
   }
 
   private KeyCounter counterOf(String table) throws RefusedException {
@@ -114,7 +120,7 @@ public final class SerialKeys {
   }
 
   private void proposeIfNeeded(String table, KeyCounter counter, long inTerm) {
-    Reservation next = counter.nextReservation(greatestUnreserved(table), System.nanoTime());
+    Reservation next = counter.nextReservation(System.nanoTime());
     if (next != null) {
       allocator.write(
           inTerm,
@@ -132,7 +138,7 @@ public final class SerialKeys {
       long lastKey,
       Failure failure) {
     if (lastKey > 0) {
-      counter.reserved(reservation, lastKey, greatestUnreserved(table), System.nanoTime());
+      counter.reserved(reservation, lastKey, System.nanoTime());
     } else {
       counter.failed(reservation, failure);
     }
@@ -140,11 +146,6 @@ public final class SerialKeys {
       withSpareKeys.add(table);
     }
     proposeIfNeeded(table, counter, inTerm);
-  }
-
-  /** A transaction that cannot reserve keys draws them in memory, and no counter shows those. */
-  private long greatestUnreserved(String table) {
-    return database.transactions().keys().greatestDrawn(SqlNames.lower(table));
   }
 
   private static long lastKeyOf(CommandResult result) {

@@ -8,6 +8,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
@@ -18,6 +19,7 @@ import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +41,12 @@ final class LockingWriteSteps {
    * result if the subquery fails.
    */
   static StepOutcome take(
-      StatementCommand write, RowLock lock, RowChoice choice, ActiveTransaction transaction)
-      throws TransactionLostException, LockWaitException, RefusedException {
+      StatementCommand write,
+      RowLock lock,
+      RowChoice choice,
+      SerialInserts serial,
+      ActiveTransaction transaction)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     if (write.call().parameterRows().size() > 1) {
       throw new RefusedException(
           Failures.statement(
@@ -71,7 +77,7 @@ final class LockingWriteSteps {
       result =
           transaction
               .statements()
-              .step(List.of(withRows(write, lock, executed.results().get(0).rows())));
+              .step(List.of(withRows(write, lock, serial, executed.results().get(0).rows())));
       return result;
     } finally {
       if (!(result instanceof Recorded)) {
@@ -82,7 +88,8 @@ final class LockingWriteSteps {
 
   /** Returns the write with the rows that its subquery has found in place of the subquery. */
   private static StatementCommand withRows(
-      StatementCommand write, RowLock lock, StatementResult.RowSet found) throws RefusedException {
+      StatementCommand write, RowLock lock, SerialInserts serial, StatementResult.RowSet found)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     List<ColumnInfo> columns =
         found.columns().stream()
             .map(column -> new ColumnInfo(column.label(), column.table(), column.declaredType()))
@@ -100,6 +107,7 @@ final class LockingWriteSteps {
               SqlState.PROGRAM_LIMIT_EXCEEDED,
               "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
     }
+    sql = serial.rewriteWithRows(sql);
     if (write.isProgram()) {
       sql = RoutineProgram.parse(write.call().sql()).withAnswer(sql, parameters.size()).text();
     }

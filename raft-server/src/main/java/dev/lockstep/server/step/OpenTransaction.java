@@ -19,6 +19,7 @@ import dev.lockstep.server.query.PermittedWrites;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.server.sequence.TransactionSequences;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowLockedException;
@@ -67,6 +68,9 @@ final class OpenTransaction {
    * with its settings. Used by one request at a time.
    */
   Execute deferring;
+
+  /** Null before the first step. Used by one request at a time. */
+  TransactionSequences sequences;
 
   /** The plan of the latest step. Used by one request at a time. */
   Plan lastPlan;

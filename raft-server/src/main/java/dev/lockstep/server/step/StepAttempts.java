@@ -21,8 +21,11 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.sequence.SequencePlan;
+import dev.lockstep.server.sequence.SequenceReads;
 import dev.lockstep.server.sequence.SequenceSteps;
 import dev.lockstep.server.sequence.SerialInserts;
+import dev.lockstep.server.sequence.TransactionSequences;
 import dev.lockstep.server.step.StepPlanner.EarlyPlan;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
@@ -35,6 +38,9 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
 import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.routine.step.StepwiseRequest;
+import dev.lockstep.sql.runtime.error.SqlState;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -69,7 +75,18 @@ final class StepAttempts {
     this.traits = traits;
   }
 
-  /** Runs a new step, and returns its answer with the receipt that a resumption needs. */
+  TransactionSequences sequencesOf(OpenTransaction transaction) {
+    if (transaction.sequences == null) {
+      transaction.sequences =
+          new TransactionSequences(database, writes.draws(), transaction.active());
+    }
+    return transaction.sequences;
+  }
+
+  /**
+   * Runs a new step, and returns its answer with the receipt that a resumption needs. Returns null
+   * if the step must wait for a sequence.
+   */
   ServerMessage step(
       Request request,
       Runnable interrupt,
@@ -121,11 +138,27 @@ final class StepAttempts {
       return runSystemQuery(execute, plan, transaction, query);
     }
     writes.check(plan);
-    SerialInserts serial = SerialInserts.of(plan, active, database);
-    if (sequences.reserveKeys(serial)) {
+    SequencePlan uses = SequencePlan.of(plan, sequencesOf(transaction), active, database);
+    requireOneStep(uses, execute, transaction);
+    if (!sequences.lock(uses)) {
+      return null;
+    }
+    if (uses.readsState()) {
+      sequences.returnSpareNumbers();
       request.enter(interrupt);
     }
-    long reservedKey = planner.firstReservedKey(plan, sequences.ranges());
+    if (uses.runsOutside()) {
+      active.allow(execute.timeoutMillis());
+      if (sequences.answer(uses, traits.commands(plan, 0)) instanceof ServerMessage answer) {
+        return answer;
+      }
+    }
+    SerialInserts serial = uses.inserts();
+    if (sequences.reserveKeys(serial) || uses.runsOutside()) {
+      request.enter(interrupt);
+    }
+    long reservedKey =
+        active.definesSchema() ? 0 : planner.firstReservedKey(plan, sequences.ranges());
     List<NumberRange> numbers =
         reservedKey == 0 ? sequences.ranges() : sequences.rangesOfSequences();
     List<StatementCommand> commands =
@@ -141,15 +174,20 @@ final class StepAttempts {
     } else {
       transaction.noteRowLockRequest();
     }
+    if (SequenceReads.isOne(execute, plan, active, database)) {
+      sequences.returnSpareNumbers();
+      request.enter(interrupt);
+      CommandResult asked = active.statements().ask(commands);
+      return answer(active.seenIndex(), asked);
+    }
     planner.noteAskedKeys(plan, transaction);
     KeyedStep keyed =
         reservedKey != 0 || (!active.definesSchema() && planner.drawsKeys(plan, serial))
             ? planner.keyed(plan, commands, reservedKey, serial, active.schema())
             : null;
     RowChoice choice = new RowChoice(List.of());
-    StepOutcome result = run(plan, commands, keyed, choice, active);
-    serial.noteResult(result, active.keys());
-    
+    StepOutcome result = run(plan, commands, serial, keyed, choice, active);
+    uses.noteResult(result, commands);
     long index = active.seenIndex();
     if (result instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -171,6 +209,32 @@ final class StepAttempts {
             transaction.isCommitCertain())
         : new ServerMessage.Stepped(
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
+  }
+
+  /** Makes a request run statement by statement, if its use of sequences calls for that. */
+  private static void requireOneStep(
+      SequencePlan uses, Execute execute, OpenTransaction transaction) throws RefusedException {
+    if (transaction.isInCall && uses.needsSplit()) {
+      throw new RefusedException(
+          Failures.statement(
+              SqlState.NOT_SUPPORTED,
+              "in a transaction, setval() cannot run in a trigger or inside another statement; call"
+                  + " its routine by CALL or SELECT f() alone"));
+    } else if (!transaction.isInCall
+        && (uses.needsSplit()
+            || uses.routineReadsState()
+            || (uses.prefersSplit() && hasSeveralStatements(execute)))) {
+      throw StepwiseCalls.needed();
+    }
+  }
+
+  private static boolean hasSeveralStatements(Execute execute) throws RefusedException {
+    try {
+      return execute.calls().size() > 1
+          || StepwiseRequest.statementsOf(execute.calls().get(0).sql(), false).size() > 1;
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, 0));
+    }
   }
 
   /** A translation lacks the tables of a LOCK TABLE, and that of a DO block any trace of it. */
@@ -214,7 +278,12 @@ final class StepAttempts {
         return false;
       }
       claimLockedTables(execute, plan, active);
-      SerialInserts serial = SerialInserts.of(plan, active, database);
+      TransactionSequences sequences = sequencesOf(transaction);
+      SequencePlan uses = SequencePlan.of(plan, sequences, active, database);
+      if (!sequences.resume(uses, step.numbers())) {
+        return false;
+      }
+      SerialInserts serial = uses.inserts();
       List<StatementCommand> commands =
           plan.joinsSystemTables()
               ? NodeValueRule.PLACEHOLDER
@@ -224,11 +293,8 @@ final class StepAttempts {
       KeyedStep keyed =
           given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
       firstKey = keyed == null ? 0 : given;
-      result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), active);
-      serial.noteResult(result, active.keys());
-      if (keyed != null && keyed.mayRepeatNumber(database.transactions().keys())) {
-        return false;
-      }
+      result = run(plan, commands, serial, keyed, new RowChoice(step.lockedRows()), active);
+      uses.noteResult(result, commands);
     } catch (RefusedException e) {
       // The replayed request was rejected. The replay is still valid if the original request failed
       // with the same error.
@@ -320,6 +386,7 @@ final class StepAttempts {
   private StepOutcome run(
       Plan plan,
       List<StatementCommand> commands,
+      SerialInserts serial,
       KeyedStep keyed,
       RowChoice choice,
       ActiveTransaction active)
@@ -345,7 +412,7 @@ final class StepAttempts {
     } else if (lock.write() == null) {
       result = active.statements().stepLocking(commands.get(0), lock, choice);
     } else {
-      result = LockingWriteSteps.take(commands.get(0), lock, choice, active);
+      result = LockingWriteSteps.take(commands.get(0), lock, choice, serial, active);
     }
     if ((lock != null || keyed != null) && plan.statements().get(0).analyzed().sharesLock()) {
       active.statements().claimReads(commands);

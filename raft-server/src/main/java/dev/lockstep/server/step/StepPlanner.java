@@ -202,9 +202,9 @@ final class StepPlanner {
   }
 
   /**
-   * Whether the leader, rather than SQLite, should generate the primary keys for this INSERT. That
-   * is needed if the client reads the key, or if the leader is already generating keys for the same
-   * table.
+   * Whether the leader, rather than SQLite, should generate the keys of this INSERT, which are not
+   * serial. That is needed if the client reads the key, or if the leader is already generating keys
+   * for the same table.
    */
   boolean drawsKeys(Plan plan, SerialInserts serial) throws SQLException {
     Plan.Statement only = plan.soleInsert();
@@ -218,7 +218,7 @@ final class StepPlanner {
     }
     KeyedInsert insert = keyedInsertOf(only);
     return insert != null
-        && !serial.takesKeysOf(insert.table())
+        && !serial.isSerial(insert.table())
         && (isRead || keys.has(insert.table()));
   }
 
@@ -227,7 +227,10 @@ final class StepPlanner {
    * so that its key ranges are exact. Returns 0 for any other request.
    */
   long firstReservedKey(Plan plan, List<NumberRange> reserved) throws SQLException {
-    Plan.Statement only = reserved.isEmpty() || plan.hasProgram() ? null : plan.soleInsert();
+    Plan.Statement only =
+        reserved.isEmpty() || plan.hasProgram() || plan.rowLock() != null
+            ? null
+            : plan.soleInsert();
     KeyedInsert insert = only == null ? null : keyedInsertOf(only);
     if (insert == null) {
       return 0;
@@ -283,7 +286,7 @@ final class StepPlanner {
     }
     schema.dependOnKey(insert.keyDigest());
     StatementCommand command = commands.get(0).withTableDigest(insert.keyDigest());
-    return new KeyedStep(command, insert, given, serial.takesKeysOf(insert.table()));
+    return new KeyedStep(command, insert, given, serial.isSerial(insert.table()));
   }
 
   private KeyedInsert keyedInsertOf(Plan.Statement statement) throws SQLException {

@@ -77,7 +77,8 @@ public final class StepRequests {
     ActiveTransaction active = transaction.active();
     EarlyPlan earlyPlan = planner.planEarly(request, execute, active);
     SequenceSteps sequences =
-        new SequenceSteps(database, writes.draws(), request, execute.calls(), active);
+        new SequenceSteps(
+            database, writes.draws(), request, execute, attempts.sequencesOf(transaction), active);
     sequences.adopt(transaction.numbersOfCall);
     try {
       ServerMessage answer =
@@ -88,11 +89,12 @@ public final class StepRequests {
 
       do {
         answer = run(request, execute, sequences, earlyPlan, transaction);
-      } while (sequences.reserveLacking());
+      } while (sequences.prepareRetry());
       return answer;
     } catch (SQLException e) {
       return analysisFailed(e);
     } finally {
+      sequences.end();
       if (transaction.isInCall) {
         transaction.numbersOfCall = sequences.ranges();
       }
@@ -114,6 +116,10 @@ public final class StepRequests {
     }
     Plan.Statement only = plan.statements().get(0);
     SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
+    if (query != null && query.counter() != null) {
+      // A counter's next number depends on the transaction's rows.
+      return null;
+    }
     // Find out which sequences the statement uses. In a long transaction, use only a cached
     // analysis of the statement; access is null if there is none.
     StatementAnalyzer analyzer = database.analyzer();

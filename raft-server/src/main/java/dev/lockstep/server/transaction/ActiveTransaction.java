@@ -99,13 +99,14 @@ public final class ActiveTransaction {
     this.committer = new Committer(context, start, state, steps, locks, longWork, session);
     this.statements =
         new StepRouter(context, state, steps, locks, longWork, session, snapshot, committer);
-    this.keys = new TransactionKeys(context, steps, session, longWork, statements.numbers());
+    this.keys = new TransactionKeys(context, steps, session, statements.numbers());
   }
 
   private void release(Host host) {
     try {
       host.ended(locks.owner().id());
       context.keys.release(locks.owner());
+      statements.numbers().end();
     } finally {
       locks.close();
     }

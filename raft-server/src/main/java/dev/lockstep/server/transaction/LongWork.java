@@ -430,11 +430,16 @@ final class LongWork implements WriterLock.Interruptible {
    * blocks.
    */
   void release() {
+    endLease();
+    releaseLog();
+  }
+
+  /** Lets others use the write connection, but keeps their writes out of the log. */
+  void endLease() {
     WriterLease present = reservation;
     if (present != null) {
       present.end();
     }
-    releaseLog();
   }
 
   private void releaseLog() {

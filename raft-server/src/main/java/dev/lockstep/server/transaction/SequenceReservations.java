@@ -1,12 +1,9 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.CurrentValues;
-import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
-import java.sql.SQLException;
+import dev.lockstep.server.policy.TransactionPolicy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,49 +11,42 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Tracks how a transaction gets sequence values. It either uses values that a separate log entry
- * has reserved, or updates the sequence's table itself, like any other table. Confined to the
- * thread that runs the transaction.
+ * Keeps a transaction's steps to the numbers that separate log entries have reserved for them, and
+ * lets those entries into the log. Confined to the thread that runs the transaction, except for
+ * {@link #end}.
  */
 public final class SequenceReservations {
-  /** Determines which tables a statement uses. */
-  public interface Tables {
-    /** Whether the statement may read or change the table, other than by {@code nextval()}. */
-    boolean mayUse(String sql, String table) throws SQLException;
-  }
+  /** The fewest spare numbers that a costly migration reserves. It returns the unused ones. */
+  private static final long MIGRATION_SPARE_MIN = 1_000;
 
-  /** The transaction's reserved values of one sequence. */
-  private static final class Stock {
-    /** The reserved values that have not been handed out yet, or null. */
-    NumberRange left;
+  private static final long MIGRATION_GROWTH = 10;
 
-    /**
-     * How many values of this sequence the transaction has been given in total. {@link #times} is
-     * the number of calls in which it received them.
-     */
-    long given;
+  /** Up to so many numbers of a sequence, a cheap migration reserves no spare ones. */
+  private static final long MIGRATION_FEW = 8;
 
-    long times;
-
-    /**
-     * How many of the transaction's requests have already been checked and found not to use the
-     * sequence's table. The next check starts after them.
-     */
-    int stepsSeen;
+  /** A wait for a log entry of the transaction's own. */
+  public interface Pause extends AutoCloseable {
+    @Override
+    void close();
   }
 
   private final ExecutedSteps steps;
   private final WriterSession session;
   private final LongWork longWork;
-  private final Map<String, Stock> stocks = new HashMap<>(0);
+
+  /** The sequences from whose rows the request in progress may take numbers. */
+  private final Set<String> asRows = new HashSet<>(0);
+
+  private boolean takesAnyAsRow;
 
   /**
-   * The names of the sequences that this transaction advances directly, by updating the sequence's
-   * table. For other sequences it uses values reserved by a separate log entry.
+   * Accepts the sequences that the transaction has created or restarted. Null while steps need no
+   * reservations, as in a replay.
    */
-  private final Set<String> asRows = new HashSet<>(0);
+  private Predicate<String> isOwn;
 
   private Map<String, Long> lacking = Map.of();
 
@@ -66,13 +56,11 @@ public final class SequenceReservations {
   /** The last number of each sequence that the transaction got outside its steps, oldest first. */
   private final Map<String, NumberRange> reminders = new LinkedHashMap<>(0);
 
-  /**
-   * Whether a request that runs out of reserved sequence values is rolled back, so that the caller
-   * can reserve more and retry.
-   */
-  private boolean strict;
-
   private boolean mayLackReminders;
+
+  // Guarded by this.
+  private Runnable atEnd;
+  private boolean hasEnded;
 
   SequenceReservations(ExecutedSteps steps, WriterSession session, LongWork longWork) {
     this.steps = steps;
@@ -80,56 +68,54 @@ public final class SequenceReservations {
     this.longWork = longWork;
   }
 
-  /**
-   * Whether the transaction updates any sequence's table directly instead of using reserved values.
-   * Such updates may not be visible in its SQL.
-   */
-  public boolean takesAnyAsRow() {
-    return !asRows.isEmpty();
+  /** Sets what to do when the transaction ends. It must not block. */
+  public void onEnd(Runnable action) {
+    synchronized (this) {
+      if (!hasEnded) {
+        atEnd = action;
+        return;
+      }
+    }
+    action.run();
+  }
+
+  /** Called once, by any thread. */
+  void end() {
+    Runnable action;
+    synchronized (this) {
+      hasEnded = true;
+      action = atEnd;
+    }
+    if (action != null) {
+      action.run();
+    }
   }
 
   /**
-   * Makes the transaction update this sequence's table itself from now on, instead of using
-   * reserved values.
+   * Makes the request's steps fail if they run out of reserved numbers. After each attempt, the
+   * caller must check {@link #takeLacking}.
+   *
+   * @param own accepts the sequences that need no reservations
    */
+  public void beginRequest(Predicate<String> own) {
+    isOwn = own;
+    asRows.clear();
+  }
+
+  /** Lets a step from another leader take the numbers that it lacks from the rows. */
+  public void beginReplay() {
+    isOwn = null;
+  }
+
+  /** Whether a step may have updated the row of a sequence, which its SQL does not show. */
+  boolean takesAnyAsRow() {
+    return takesAnyAsRow;
+  }
+
+  /** Lets the request in progress take numbers from the row of this sequence. */
   public void takeAsRow(String sequence) {
     asRows.add(sequence);
-  }
-
-  /**
-   * Whether the transaction must get this sequence's values by updating the sequence's table
-   * itself. Normally values are reserved by a separate log entry. But if the transaction has run
-   * DDL or may have used that table, such an entry could change results that the client has already
-   * seen.
-   */
-  public boolean takesAsRow(String sequence, Tables tables) throws SQLException {
-    if (steps.definesSchema() || asRows.contains(sequence)) {
-      return true;
-    }
-    Stock stock = stockOf(sequence);
-    List<ExecutedStep> taken = steps.list();
-    for (; stock.stepsSeen < taken.size(); stock.stepsSeen++) {
-      for (StatementCommand statement : taken.get(stock.stepsSeen).step.statements()) {
-        if (tables.mayUse(statement.call().sql(), sequence)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Whether the transaction must take a table's next key itself, because it may have advanced the
-   * table's counter in a way that a separate log entry would not see.
-   */
-  public boolean takesKeyAsRow(String table, Tables tables) throws SQLException {
-    Stock stock = stockOf(table);
-    for (; stock.stepsSeen < steps.count(); stock.stepsSeen++) {
-      if (steps.list().get(stock.stepsSeen).ranges.appendedTables().contains(table)) {
-        return true;
-      }
-    }
-    return takesAsRow(CounterUpdate.TABLE, tables);
+    takesAnyAsRow = true;
   }
 
   /** Remembers for {@code currval()} a number that the transaction has got outside its steps. */
@@ -154,54 +140,51 @@ public final class SequenceReservations {
     return reminders.values();
   }
 
-  private Stock stockOf(String sequence) {
-    return stocks.computeIfAbsent(sequence, first -> new Stock());
-  }
-
-  /** Takes up to {@code countMax} reserved values, or returns null if none are left. */
-  public NumberRange takeLeft(String sequence, long countMax) {
-    Stock stock = stockOf(sequence);
-    NumberRange left = stock.left;
-    if (left == null) {
-      return null;
+  /**
+   * Returns how many numbers a reservation should add for later steps. Each reservation makes the
+   * transaction replay its steps, so their sizes grow with the numbers that it has used.
+   */
+  public long extraNumbers(long used) {
+    boolean isCheap = TransactionPolicy.isCheap(steps.cost());
+    if (steps.definesSchema()) {
+      return isCheap && used < MIGRATION_FEW
+          ? 0
+          : Math.max(MIGRATION_SPARE_MIN, MIGRATION_GROWTH * used);
     }
-    long count = Math.min(countMax, left.count());
-    stock.left =
-        count == left.count()
-            ? null
-            : new NumberRange(sequence, left.number(count), left.increment(), left.count() - count);
-    stock.given += count;
-    stock.times++;
-    return new NumberRange(sequence, left.first(), left.increment(), count);
+    return session.isCheap() ? 0 : used;
   }
 
-  /**
-   * Prepares the transaction for reserving {@code count} sequence values, and returns how many
-   * extra values to reserve. A reservation is a separate log entry, so this method releases any
-   * {@link LogHold} with which the transaction keeps other entries out of the log.
-   *
-   * <p>After each reservation, the transaction must rerun its statements. If that is expensive,
-   * extra values make further reservations less frequent.
-   *
-   * @return the number of extra values; at most as many as the transaction has used so far
-   */
-  public long beforeDraw(String sequence, long count) {
+  /** Like {@link #extraNumbers}, for serial keys. Their reservations outdate no short replay. */
+  public long extraKeys(long used) {
+    return session.isLong() ? extraNumbers(used) : 0;
+  }
+
+  /** Whether the transaction keeps the entries of others out of the log. */
+  public boolean holdsLog() {
+    return longWork.holdsLog();
+  }
+
+  /** Call before a wait for an entry that may stand behind those of others. */
+  public void letOthersWrite() {
     longWork.release();
-    Stock stock = stockOf(sequence);
-    return session.isCheap() ? 0 : Math.min(stock.given, count * stock.times);
   }
 
-  /** Adds newly reserved values, after the previous ones were used up. */
-  public void add(NumberRange drawn) {
-    stockOf(drawn.sequence()).left = drawn;
+  /** Frees the writer for an entry, but keeps the hold on the log until the pause is closed. */
+  public Pause pause() {
+    longWork.endLease();
+    if (!longWork.holdsLog()) {
+      return () -> {};
+    }
+    longWork.begin(List.of());
+    return () -> longWork.end(session.progress.workNanos());
   }
 
-  /**
-   * Makes later requests roll back if they run out of reserved sequence values. After each request,
-   * the caller must check {@link #takeLacking} to see whether to reserve more and retry.
-   */
-  public void reserveFromNowOn() {
-    strict = true;
+  /** Runs a proposal, whose entries pass the transaction's hold on the log. */
+  public void pass(Runnable proposal) {
+    longWork.propose(() -> {
+      proposal.run();
+      return true;
+    });
   }
 
   /**
@@ -219,21 +202,14 @@ public final class SequenceReservations {
     return greatestKeys;
   }
 
-  /** Whether {@link #takeAsRow} was called with this name. */
-  boolean isRow(String sequence) {
-    return asRows.contains(sequence);
+  /** Tells the runner from which rows the next step may take numbers. */
+  void beforeStep(ScriptRunner runner) {
+    runner.limitNextStep(isOwn == null ? null : this::mayTakeFromRow);
   }
 
-  /**
-   * Tells the runner which sequence tables the next request may update itself. For all other
-   * sequences, the request must use values reserved in advance.
-   *
-   * <p>After DDL in the transaction there is no such restriction: the DDL may have created a
-   * sequence, and values cannot be reserved from a sequence that is not committed.
-   */
-  void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
-    strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);
-    runner.limitNextStep(strict ? asRows::contains : null);
+  /** Only a long transaction replays a step whose change of a row no key range shows. */
+  private boolean mayTakeFromRow(String sequence) {
+    return isOwn == null || asRows.contains(sequence) || (session.isLong() && isOwn.test(sequence));
   }
 
   /**
@@ -244,11 +220,9 @@ public final class SequenceReservations {
     if (runner.lackingNumbers().isEmpty()) {
       return false;
     }
-    if (!strict) {
-      asRows.addAll(runner.lackingNumbers().keySet());
-    }
+    takesAnyAsRow |= isOwn == null;
     lacking = new HashMap<>(runner.lackingNumbers());
-    lacking.keySet().removeAll(asRows);
+    lacking.keySet().removeIf(this::mayTakeFromRow);
     return !lacking.isEmpty();
   }
 }

@@ -1,9 +1,8 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.server.execute.StepNumbers;
+import dev.lockstep.server.execute.StatementRunner;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
@@ -18,30 +17,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a transaction's earlier steps mean for its serial keys: whether they can be reserved in a
- * log entry of their own, and above which key. Confined to the thread that runs the transaction.
+ * Knows the greatest serial keys of a transaction's own rows, which its further keys must exceed.
+ * Confined to the thread that runs the transaction.
  */
 public final class TransactionKeys {
   private final TransactionContext context;
   private final ExecutedSteps steps;
   private final WriterSession session;
-  private final LongWork longWork;
   private final SequenceReservations numbers;
 
   /** For each table, the greatest key of the transaction's rows, which no counter shows yet. */
   private final Map<String, Long> greatest = new HashMap<>(0);
-
-  /** For each table, how many keys the transaction has got. */
-  private final Map<String, Long> counts = new HashMap<>(0);
-
-  /** For each table, the keys that a long transaction has reserved for its later steps. */
-  private final Map<String, NumberRange> spare = new HashMap<>(0);
-
-  /**
-   * The tables whose counters the first {@link #stepsSeen} steps may have used: by name, or because
-   * SQLite has numbered their rows.
-   */
-  private final Set<String> usedCounters = new HashSet<>(0);
 
   /** For each table, the position of the last step whose keys {@link #greatest} has taken in. */
   private final Map<String, Integer> countedSteps = new HashMap<>(0);
@@ -49,49 +35,47 @@ public final class TransactionKeys {
   /** The tables that may have greater keys, which an UPDATE or a trigger has stored. */
   private final Set<String> withUncountedKeys = new HashSet<>(0);
 
-  private boolean mayUseAnyCounter;
+  /** Whether a step may have stored keys in any table. */
+  private boolean hasOpaqueWrite;
+
   private int stepsSeen;
 
   TransactionKeys(
       TransactionContext context,
       ExecutedSteps steps,
       WriterSession session,
-      LongWork longWork,
       SequenceReservations numbers) {
     this.context = context;
     this.steps = steps;
     this.session = session;
-    this.longWork = longWork;
     this.numbers = numbers;
   }
 
-  /**
-   * Whether a table's keys can be reserved. That raises the committed counter, so it must not
-   * change the result of an earlier step, and the transaction must not have a counter of its own.
-   */
-  public boolean mayReserve(String table) {
+  private void followSteps() {
     for (; stepsSeen < steps.count(); stepsSeen++) {
       ExecutedStep step = steps.list().get(stepsSeen);
-      if (step.ranges != null) {
-        usedCounters.addAll(step.ranges.appendedTables());
-        step.ranges.ranges().stream()
-            .flatMap(statement -> statement.tablesWithNewKeys().stream())
-            .filter(changed -> countedSteps.getOrDefault(changed, -1) != step.position)
-            .forEach(withUncountedKeys::add);
+      if (step.ranges == null) {
+        continue;
       }
-      for (StatementCommand statement : step.step.statements()) {
-        Set<String> named = CounterUpdate.tablesUsedBy(statement.call().sql());
-        if (named == null) {
-          mayUseAnyCounter = true;
+      hasOpaqueWrite |= step.ranges.writes() && step.ranges.hasHiddenEffects();
+      for (int i = 0; i < step.ranges.ranges().size(); i++) {
+        StatementRanges ranges = step.ranges.ranges().get(i);
+        if (ranges.parts() == null) {
+          follow(step, step.ranges.statements().get(i).call().sql(), ranges);
         } else {
-          usedCounters.addAll(named);
+          ranges.parts().forEach((sql, part) -> follow(step, sql, part));
         }
       }
     }
-    return !steps.definesSchema()
-        && !mayUseAnyCounter
-        && !usedCounters.contains(table)
-        && !numbers.isRow(StepNumbers.keysOf(table));
+  }
+
+  private void follow(ExecutedStep step, String sql, StatementRanges ranges) {
+    for (String table : ranges.tablesWithNewKeys()) {
+      if (countedSteps.getOrDefault(table, -1) != step.position
+          || !StatementRunner.mayInsert(sql)) {
+        withUncountedKeys.add(table);
+      }
+    }
   }
 
   /** Returns the key that the table's further keys must exceed. */
@@ -105,12 +89,16 @@ public final class TransactionKeys {
     countedSteps.put(table, steps.count() - 1);
   }
 
-  /**
-   * Reads the {@link #floor} from the table if a step may have stored keys without showing them.
-   * Call after {@link #mayReserve}.
-   */
+  /** Call after a table's counter was set, perhaps below keys that the transaction has deleted. */
+  public void forgetFloor(String table) {
+    greatest.remove(table);
+    withUncountedKeys.add(table);
+  }
+
+  /** Reads the {@link #floor} from the table if a step may have stored keys without showing them. */
   public void completeFloor(String table) throws TransactionLostException, LockWaitException {
-    if (!withUncountedKeys.contains(table)) {
+    followSteps();
+    if (!hasOpaqueWrite && !withUncountedKeys.contains(table)) {
       return;
     }
     try {
@@ -124,7 +112,9 @@ public final class TransactionKeys {
   private long readGreatestKey(String table)
       throws SQLException, Interrupted, TransactionLostException {
     session.validate();
-    session.replay(steps.neededBy(List.of(), Set.of(table)));
+    if (!session.isLong()) {
+      session.replay(steps.neededBy(List.of(), Set.of(table)));
+    }
     return Stepping.queryLong(
         session.writer().prepare("SELECT ifnull(max(_rowid_), 0) FROM " + Words.name(table)));
   }
@@ -132,34 +122,6 @@ public final class TransactionKeys {
   /** Returns the greatest key that the step which has just run has drawn or given, or 0. */
   public long greatestOfLastRun(String table) {
     return numbers.greatestKeys().getOrDefault(table, 0L);
-  }
-
-  /** Takes keys that the transaction has reserved earlier, or returns null. */
-  public NumberRange takeSpare(String table, long count, long floor) {
-    NumberRange left = spare.remove(table);
-    return left == null || left.count() < count || left.first() <= floor
-        ? null
-        : take(table, left, count);
-  }
-
-  /**
-   * Lets a reservation into the log, and returns how many keys it should add for later steps. Each
-   * reservation makes a long transaction replay its steps, so their sizes double.
-   */
-  public long beforeReservation(String table) {
-    boolean replaysMuch = session.isLong() && !session.isCheap();
-    longWork.release();
-    return replaysMuch ? counts.getOrDefault(table, 0L) : 0;
-  }
-
-  /** Takes the first of some reserved keys, and keeps the others. */
-  public NumberRange take(String table, NumberRange keys, long count) {
-    counts.merge(table, count, Long::sum);
-    if (keys.count() > count) {
-      spare.put(
-          table, new NumberRange(keys.sequence(), keys.number(count), 1, keys.count() - count));
-    }
-    return new NumberRange(keys.sequence(), keys.first(), 1, count);
   }
 
   /** Returns a table's greatest committed key, or null unless its counter has the given value. */

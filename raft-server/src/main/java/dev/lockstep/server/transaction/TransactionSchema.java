@@ -2,9 +2,12 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.sql.facts.rows.Schema;
+import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.SchemaDescriber;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.runtime.connection.Cancellation;
@@ -52,6 +55,12 @@ public final class TransactionSchema {
     return transaction.definesSchema()
         ? inside(writer -> analyzer.lookUpWith(writer, lookup))
         : analyzer.lookUp(lookup);
+  }
+
+  /** Like {@link StatementAnalyzer#serial}, after DDL in the transaction. */
+  public SerialInsert serial(AnalyzedStatement insert)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return inside(writer -> SerialInsert.of(insert.sql(), new Schema(writer.connection())));
   }
 
   /** Begins to plan a request, and returns the version of the committed schema at that time. */

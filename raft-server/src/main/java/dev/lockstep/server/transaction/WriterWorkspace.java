@@ -330,7 +330,7 @@ abstract class WriterWorkspace implements Workspace {
       CommandResult result;
       RowRecorder recorder = session.record(ranges);
       try (recorder) {
-        numbers.beforeStep(runner, statements);
+        numbers.beforeStep(runner);
         runner.sendRowsTo(step.large().sink());
         result =
             step.cost()

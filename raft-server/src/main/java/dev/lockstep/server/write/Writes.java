@@ -34,6 +34,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.sequence.RestartWaits;
 import dev.lockstep.server.sequence.SequenceAllocator;
 import dev.lockstep.server.sequence.SequenceCache;
 import dev.lockstep.server.sequence.SequenceCachingBarrier;
@@ -106,7 +107,7 @@ public final class Writes implements AutoCloseable {
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
     this.stock = new SequenceCache(term -> leads(database.log().status(), term), System::nanoTime);
-    this.draws = new SequenceAllocator(database, stock, drawing);
+    this.draws = new SequenceAllocator(database, stock);
     database.transactions().useHolds(new SequenceCachingBarrier(database, holds, stock, draws));
     replica.addListener(lockWaits);
   }
@@ -136,7 +137,20 @@ public final class Writes implements AutoCloseable {
    * event loop.
    */
   public boolean isPlain(Plan plan) {
-    return screening.isPlain(plan) && floors.areKnown(plan);
+    return screening.isPlain(plan) && floors.areKnown(plan) && !RestartWaits.areNeededBy(plan);
+  }
+
+  /**
+   * Waits for the open transactions that have numbers of a sequence which the write restarts. Call
+   * before it locks rows, which those may still need.
+   *
+   * @return what releases the locks before the write is answered
+   */
+  public Runnable lockRestarts(Request request, Execute execute, Plan plan)
+      throws RefusedException {
+    return execute.session().isNone() || !RestartWaits.areNeededBy(plan)
+        ? () -> {}
+        : RestartWaits.lock(database, draws, request, execute, plan);
   }
 
   /**

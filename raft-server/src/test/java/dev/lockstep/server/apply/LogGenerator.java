@@ -789,7 +789,8 @@ final class LogGenerator implements AutoCloseable {
 
   /** Gives an INSERT serial keys as a leader does, but also too few, and some that rows have. */
   private List<StatementCommand> withSerialKeys(
-      AnalyzedStatement statement, List<StatementCommand> commands) throws SQLException {
+      AnalyzedStatement statement, List<StatementCommand> commands)
+      throws SQLException, StatementException {
     StatementCommand command = commands.get(0);
     SerialInsert insert =
         leader.replica.format() >= FirstFormat.SERIAL_KEYS

@@ -15,7 +15,6 @@ final class KeyCounterTest {
   /** The table's counter in the log. */
   private long stored;
 
-  private long unreserved;
   private long nanoTime;
   private int reservations;
 
@@ -42,29 +41,16 @@ final class KeyCounterTest {
   @Test
   void demandsThatWaitShareTheNextReservation() {
     demand(1, 0);
-    Reservation first = counter.nextReservation(unreserved, nanoTime);
+    Reservation first = counter.nextReservation(nanoTime);
     Demand second = demand(2, 0);
     Demand third = demand(1, 10);
-    assertThat(counter.nextReservation(unreserved, nanoTime)).isNull();
+    assertThat(counter.nextReservation(nanoTime)).isNull();
 
     apply(first);
-    apply(counter.nextReservation(unreserved, nanoTime));
+    apply(counter.nextReservation(nanoTime));
 
     assertThat(second.outcome().join().first()).isEqualTo(11);
     assertThat(third.outcome().join().first()).isEqualTo(13);
-  }
-
-  @Test
-  void keyThatIsDrawnDuringAReservationIsSkipped() {
-    Demand demand = demand(1, 0);
-    Reservation first = counter.nextReservation(unreserved, nanoTime);
-    unreserved = 3;
-
-    apply(first);
-    assertThat(demand.outcome()).isNotDone();
-    apply(counter.nextReservation(unreserved, nanoTime));
-
-    assertThat(demand.outcome().join().first()).isEqualTo(4);
   }
 
   @Test
@@ -88,7 +74,7 @@ final class KeyCounterTest {
       return spare;
     }
     Demand demand = demand(1, floor);
-    apply(counter.nextReservation(unreserved, nanoTime));
+    apply(counter.nextReservation(nanoTime));
     return demand.outcome().join().first();
   }
 
@@ -101,6 +87,6 @@ final class KeyCounterTest {
   private void apply(Reservation reservation) {
     reservations++;
     stored = Math.max(stored, reservation.floor()) + reservation.count();
-    counter.reserved(reservation, stored, unreserved, nanoTime);
+    counter.reserved(reservation, stored, nanoTime);
   }
 }

@@ -286,15 +286,20 @@ public final class StatementAnalyzer implements AutoCloseable {
    * Returns and caches the INSERT, rewritten to take reserved keys. Returns null unless its table
    * has a serial key. May block on disk I/O.
    *
+   * @throws StatementException if the statement is too much to analyse
    * @throws SQLException a fault of this node
    */
-  public SerialInsert serial(AnalyzedStatement statement) throws SQLException {
-    return findOrElse(
+  public SerialInsert serial(AnalyzedStatement statement) throws StatementException, SQLException {
+    Task<Optional<SerialInsert>> task =
+        connection -> Optional.ofNullable(connection.serial(statement));
+    // The answer for a newer schema is better than none, which would leave the keys unreserved.
+    return find(
             shared.cache,
             Fact.SERIAL,
             statement.sql(),
-            connection -> Optional.ofNullable(connection.serial(statement)),
-            Optional.empty())
+            Cancellation.ENDLESS,
+            task.orIfInvalid(Optional.empty()))
+        .result()
         .orElse(null);
   }
 

@@ -172,22 +172,22 @@ final class RunawayWriteIT {
     assertFails("57014", () -> statement.execute(insert));
     assertFails("57014", () -> statement.execute("SELECT nextval('serial')"));
     connection.setAutoCommit(false);
-    assertFails("57014", () -> statement.execute(insert));
+    assertFails("0AL01", () -> statement.execute(insert));
     connection.rollback();
-    assertFails("57014", () -> statement.execute("SELECT nextval('serial')"));
+    assertFails("0AL01", () -> statement.execute("SELECT nextval('serial')"));
   }
 
   @Test
-  void sequenceWhoseTriggerScansATableGivesItsNumbers() throws Exception {
+  void sequenceWhoseTriggerScansATableGivesItsNumbersInAutocommitMode() throws Exception {
     statement.execute("CREATE SEQUENCE counted");
     statement.execute(
         "CREATE TRIGGER scan AFTER UPDATE ON counted BEGIN SELECT sum(n) FROM doc; END");
 
     connection.setAutoCommit(false);
-    assertThat(queryLong("SELECT nextval('counted')")).isEqualTo(1);
-    connection.commit();
+    assertFails("0AL01", () -> statement.execute("SELECT nextval('counted')"));
+    connection.rollback();
     connection.setAutoCommit(true);
-    assertThat(queryLong("SELECT nextval('counted')")).isEqualTo(2);
+    assertThat(queryLong("SELECT nextval('counted')")).isEqualTo(1);
   }
 
   @Test

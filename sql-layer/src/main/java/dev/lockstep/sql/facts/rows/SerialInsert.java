@@ -78,6 +78,12 @@ public final class SerialInsert {
     return insert == null || !insert.hasRowidKey() ? null : new SerialInsert(insert, schema);
   }
 
+  /** Returns the table of an INSERT in lower case, or null for any other statement. */
+  public static String tableOf(String sql) {
+    InsertText text = InsertText.of(sql);
+    return text == null ? null : text.table;
+  }
+
   private Keys readKeys(ParsedInsert insert) {
     InsertText text = insert.text();
     if (text.rows.isEmpty() || insert.keyPlace() < 0) {

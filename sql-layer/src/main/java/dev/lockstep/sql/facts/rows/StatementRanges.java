@@ -8,6 +8,7 @@ import dev.lockstep.sql.facts.rows.RowWrite.Kind;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
@@ -293,6 +294,12 @@ public final class StatementRanges {
     return keys;
   }
 
+
+  /** Whether the statement reads the rows of sequences, and no others. */
+  public boolean readsOnlySequences() {
+    return !scans.isEmpty()
+        && scans.stream().allMatch(scan -> scan.table.columns.equals(SequenceUpdate.COLUMN_NAMES));
+  }
 
   /** Whether the statement only computes values. */
   public boolean usesNoTable() {

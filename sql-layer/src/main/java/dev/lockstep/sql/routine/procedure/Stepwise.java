@@ -80,28 +80,55 @@ public final class Stepwise {
 
   /** Whether a routine needs steps, or names one that does. */
   public static boolean isNeededBy(Routine routine, Namespace caller) {
-    return isNeededBy(routine, caller, new HashSet<>());
+    return isNeededBy(routine, caller, false, new HashSet<>());
   }
 
-  private static boolean isNeededBy(Routine routine, Namespace caller, Set<String> visited) {
+  /**
+   * Whether a request that runs as steps interprets this routine. It also does so for {@code
+   * setval()} and a sequence's {@code last_value}, which are no steps of a transaction.
+   */
+  public static boolean isInterpreted(Routine routine, Namespace caller) {
+    return isNeededBy(routine, caller, true, new HashSet<>());
+  }
+
+  private static boolean isNeededBy(
+      Routine routine, Namespace caller, boolean forSequences, Set<String> visited) {
     if (!visited.add(routine.sql())) {
       return false;
     }
-    Set<String> called = calledIn(routine.source(), caller.inside(routine), visited);
-    return !called.isEmpty() || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy);
+    Set<String> called = calledIn(routine.source(), caller.inside(routine), forSequences, visited);
+    return !called.isEmpty()
+        || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy)
+        || (forSequences && usesSequenceState(routine.source()));
+  }
+
+  private static boolean usesSequenceState(String source) {
+    Words words = new Words(source, ClientTokens.of(source));
+    return IntStream.range(0, words.size())
+        .anyMatch(i -> words.are(i, words.isSymbol(i + 1, '(') ? "SETVAL" : "LAST_VALUE"));
   }
 
   /** Whether a text calls a routine that needs steps. */
   public static boolean isCalledIn(String sql, Namespace namespace) {
-    return calledIn(sql, namespace).stream().anyMatch(name -> !name.equals(SET_CONFIG));
+    return hasRoutine(calledIn(sql, namespace, false, null));
   }
 
-  /** Returns the stored names, in lower case, of the calls in a text that need steps. */
-  public static Set<String> calledIn(String sql, Namespace namespace) {
-    return calledIn(sql, namespace, null);
+  /** Whether a text calls a routine that {@link #isInterpreted}. */
+  public static boolean isInterpretedIn(String sql, Namespace namespace) {
+    return hasRoutine(interpretedIn(sql, namespace));
   }
 
-  private static Set<String> calledIn(String sql, Namespace namespace, Set<String> visited) {
+  private static boolean hasRoutine(Set<String> called) {
+    return called.stream().anyMatch(name -> !name.equals(SET_CONFIG));
+  }
+
+  /** Returns the stored names, in lower case, of the calls in a text that are interpreted. */
+  public static Set<String> interpretedIn(String sql, Namespace namespace) {
+    return calledIn(sql, namespace, true, null);
+  }
+
+  private static Set<String> calledIn(
+      String sql, Namespace namespace, boolean forSequences, Set<String> visited) {
     Words words = new Words(sql, ClientTokens.of(sql));
     Set<String> names = new HashSet<>();
     for (int i = 0; i < words.size(); i++) {
@@ -109,7 +136,8 @@ public final class Stepwise {
         names.add(SET_CONFIG);
       } else if (words.isSymbol(i + 1, '(')) {
         for (Routine callee : namespace.routinesAt(words, i)) {
-          if (isNeededBy(callee, namespace, visited == null ? new HashSet<>() : visited)) {
+          if (isNeededBy(
+              callee, namespace, forSequences, visited == null ? new HashSet<>() : visited)) {
             names.add(SqlNames.lower(callee.name()));
           }
         }

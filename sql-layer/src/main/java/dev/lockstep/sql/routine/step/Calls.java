@@ -128,7 +128,7 @@ record Calls(Evaluator caller) {
             || caller
                 .session()
                 .lookUp((catalog, translator) ->
-                    Stepwise.isCalledIn(resolved, catalog.namespace().ofStoredNames()))
+                    Stepwise.isInterpretedIn(resolved, catalog.namespace().ofStoredNames()))
         ? call
         : null;
   }

@@ -40,7 +40,7 @@ record Hoisting(Evaluator evaluator) {
         evaluator
             .session()
             .lookUp((catalog, translator) ->
-                Stepwise.calledIn(sql, catalog.namespace().ofStoredNames()));
+                Stepwise.interpretedIn(sql, catalog.namespace().ofStoredNames()));
     if (names.isEmpty() || WritingWith.isMeantBy(StatementShape.of(sql))) {
       return sql;
     }

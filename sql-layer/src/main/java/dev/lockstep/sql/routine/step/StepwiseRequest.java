@@ -71,13 +71,13 @@ public final class StepwiseRequest {
   }
 
   private boolean needsSteps(Routine block) throws StatementException {
-    return session.lookUp((catalog, translator) -> Stepwise.isNeededBy(block, catalog.namespace()));
+    return session.lookUp((catalog, translator) -> Stepwise.isInterpreted(block, catalog.namespace()));
   }
 
   private boolean isCall(Words words) throws StatementException {
     return words.isOneOf(0, "CALL", "SELECT")
         && session.lookUp(
-            (catalog, translator) -> Stepwise.isCalledIn(words.sql(), catalog.namespace()));
+            (catalog, translator) -> Stepwise.isInterpretedIn(words.sql(), catalog.namespace()));
   }
 
   private void call(Words written, int parameters) throws StatementException {

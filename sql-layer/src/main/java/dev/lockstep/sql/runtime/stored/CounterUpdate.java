@@ -2,10 +2,6 @@ package dev.lockstep.sql.runtime.stored;
 
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Builds and recognizes the SQL that uses a table's AUTOINCREMENT counter as a sequence. */
 public final class CounterUpdate {
@@ -17,41 +13,12 @@ public final class CounterUpdate {
   /** The position of the table's name among the tokens of {@link #set}. */
   private static final int NAME_TOKEN = 19;
 
-  private static final long RESERVED_MAX = 1L << 62;
-
-  /**
-   * Finds each mention of {@link #TABLE} in lower-case SQL. Group 1 is the name of a table if the
-   * mention selects only its counter, as in the SQL that this class builds.
-   */
-  private static final Pattern MENTION =
-      Pattern.compile(
-          // The standard mode wraps the subquery of set() in a common table.
-          "(?:"
-              + Pattern.quote(SqlNames.lower(HEAD))
-              + "\\((?:with \\w+ \\(\\w+\\) as \\()?select rowid from )?"
-              + TABLE
-              + "(?: where (?:name|lower\\(name\\)) = '((?:[^']++|'')*+)'\\))?");
-
   private CounterUpdate() {}
 
-  /** Whether SQL may read or set counters, as the translation of {@code setval()} does. */
-  public static boolean isUsedBy(String sql) {
-    return SqlNames.lower(sql).contains(TABLE);
-  }
-
-  /** Returns the lower-case names of the tables whose counters SQL uses, or null if any may be. */
-  public static Set<String> tablesUsedBy(String sql) {
-    if (!isUsedBy(sql)) {
-      return Set.of();
-    }
-    Set<String> tables = new HashSet<>();
-    for (Matcher mention = MENTION.matcher(SqlNames.lower(sql)); mention.find(); ) {
-      if (mention.group(1) == null) {
-        return null;
-      }
-      tables.add(mention.group(1).replace("''", "'"));
-    }
-    return tables;
+  /** Whether a statement carries a counter over to a table's rebuilt form. */
+  public static boolean isOfRebuild(String sql) {
+    return sql.startsWith("UPDATE " + TABLE + " SET name = ")
+        || sql.startsWith("UPDATE " + TABLE + " SET seq = (SELECT max(seq) FROM " + TABLE);
   }
 
   /** Returns an expression for the number that precedes the table's next key. */
@@ -78,8 +45,28 @@ public final class CounterUpdate {
    * them. It reserves none near the greatest integer.
    */
   public static String ofReservation(String table) {
-    String last = "max(?1, CAST(" + last(table) + " AS INTEGER))";
-    return set(table, last + " + ?2") + " WHERE " + last + " < " + RESERVED_MAX + " RETURNING seq";
+    return reservation(table, last(table));
+  }
+
+  /** Like {@link #ofReservation}, but counts on from the counter, whatever keys the table has. */
+  public static String ofReservationAfterSet(String table) {
+    return reservation(table, "ifnull(" + stored(table) + ", 0)");
+  }
+
+  private static String reservation(String table, String counted) {
+    String last = "max(?1, CAST(" + counted + " AS INTEGER))";
+    return "%s WHERE %s < %s - ?2 RETURNING seq"
+        .formatted(set(table, last + " + ?2"), last, Long.MAX_VALUE);
+  }
+
+  /** Returns a statement that sets the counter to {@code ?1}. */
+  public static String ofSet(String table) {
+    return set(table, "?1") + " RETURNING seq";
+  }
+
+  /** Returns a query for the counter of a table, whose name is in lower case. */
+  public static String ofState(String table) {
+    return "SELECT max(seq) FROM %s WHERE lower(name) = %s".formatted(TABLE, Words.string(table));
   }
 
   /**
@@ -89,11 +76,15 @@ public final class CounterUpdate {
     return set(table, "?1") + " WHERE " + stored(table) + " = ?2 RETURNING seq";
   }
 
-  /** Returns the table of an {@link #ofReservation} or {@link #ofReturn}, or else null. */
+  /** Returns the table of a statement that reserves or returns keys, or else null. */
   public static String reservedTable(String sql) {
     Words words = sql.startsWith(HEAD) ? Words.of(sql) : null;
     String table = words == null || words.size() <= NAME_TOKEN ? null : words.unquoted(NAME_TOKEN);
-    return table != null && (sql.equals(ofReservation(table)) || sql.equals(ofReturn(table)))
+    return table != null
+            && (sql.equals(ofReservation(table))
+                || sql.equals(ofReturn(table))
+                || sql.equals(ofReservationAfterSet(table))
+                || sql.equals(ofSet(table)))
         ? table
         : null;
   }

@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,8 @@ import java.util.regex.Pattern;
 public final class SequenceUpdate {
   /** The column list that ends the definition of every sequence table. */
   public static final String COLUMNS = "(next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)";
+
+  public static final List<String> COLUMN_NAMES = List.of("next_val", "increment_by");
 
   /** The error message for a sequence whose next value would overflow 64 bits. */
   public static final String AT_ITS_END = "the sequence has reached its end";
@@ -103,15 +106,37 @@ public final class SequenceUpdate {
         + " RETURNING next_val - increment_by * ?1, increment_by";
   }
 
+  /** Returns a query for the sequence's next value, which it does not take. */
+  public static String ofState(String sequence) {
+    return "SELECT next_val FROM " + Words.name(sequence);
+  }
+
+  /** Returns an UPDATE that makes {@code ?1} the sequence's next value. */
+  public static String ofSet(String sequence) {
+    return "UPDATE " + Words.name(sequence) + " SET next_val = ?1 RETURNING next_val";
+  }
+
   /**
    * Returns an UPDATE that gives a range of unused values back to a sequence, by rewinding its
    * counter. The UPDATE does nothing if the sequence has changed since the allocation. Its
    * parameters are the range's first value, the first value after the range, and the increment.
    */
   public static String ofReturn(String sequence) {
-    return "UPDATE "
-        + Words.name(sequence)
-        + " SET next_val = ?1 WHERE next_val = ?2 AND increment_by = ?3 RETURNING next_val";
+    return returnIf(sequence, "");
+  }
+
+  /** Like {@link #ofReturn}, but does nothing if a user has put a trigger on the sequence. */
+  public static String ofReturnWithoutTriggers(String sequence) {
+    return returnIf(
+        sequence,
+        (" AND NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE type = 'trigger'"
+                + " AND lower(tbl_name) = %s AND name NOT GLOB '%s*')")
+            .formatted(Words.string(sequence), LIMIT_PREFIX));
+  }
+
+  private static String returnIf(String sequence, String condition) {
+    return "UPDATE %s SET next_val = ?1 WHERE next_val = ?2 AND increment_by = ?3%s RETURNING next_val"
+        .formatted(Words.name(sequence), condition);
   }
 
   /**

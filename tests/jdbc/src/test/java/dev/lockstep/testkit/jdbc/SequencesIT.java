@@ -145,11 +145,13 @@ final class SequencesIT {
 
   @Test
   void readerOfASequenceStaysOnItsSnapshotWhenAnInsertTakesANumber() throws SQLException {
-    List<Long> before = numbers(first, "SELECT next_val, 'reader' FROM numbers");
+    execute(autocommit, "CREATE TABLE IF NOT EXISTS unchanged (n INT)");
+    String state = "SELECT next_val, (SELECT count(*) FROM unchanged) FROM numbers";
+    List<Long> before = numbers(first, state);
     execute(autocommit, "INSERT INTO item (name) VALUES ('a')");
 
     assertThat(numbers(first, IDS)).isEmpty();
-    assertThat(numbers(first, "SELECT next_val FROM numbers")).isEqualTo(before);
+    assertThat(numbers(first, state)).isEqualTo(before);
     first.commit();
   }
 
