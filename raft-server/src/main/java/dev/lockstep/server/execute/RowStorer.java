@@ -78,14 +78,17 @@ public final class RowStorer {
         || (script.mayHaveDeferred && !connection.rowEvents().deferred().isEmpty())) {
       return false;
     }
-    RowListing listing = command.listing();
-    Long newRowid = listing.isNewRow() ? script.newRows().rowidOf(listing.lastInsertRowid()) : null;
-    script.setValues(
-        new SessionValues(
-            newRowid == null ? listing.lastInsertRowid() : newRowid,
-            listing.changes(),
-            listing.totalChanges()));
+    script.setValues(valuesAfter(command.listing(), script.newRows()));
     return true;
+  }
+
+  /** Returns the values that a commit leaves to its session. */
+  public static SessionValues valuesAfter(RowListing listing, NewRows newRows) {
+    Long newRowid = listing.isNewRow() ? newRows.rowidOf(listing.lastInsertRowid()) : null;
+    return new SessionValues(
+        newRowid == null ? listing.lastInsertRowid() : newRowid,
+        listing.changes(),
+        listing.totalChanges());
   }
 
   /**

@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.RowListing;
+import dev.lockstep.server.execute.RowStorer;
+import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
@@ -90,6 +93,9 @@ final class Committer {
 
   /** The named locks that the committing session must still have. */
   HeldLocks namedLocks = HeldLocks.NONE;
+
+  /** The part of the latest entry that only listed rows have; otherwise null. */
+  private RowListing listing;
 
   /** The encoded log entry of the commit, or null if it has not been proposed. */
   private volatile byte[] proposed;
@@ -193,11 +199,14 @@ final class Committer {
       List<KeyRange> reads = rows == null ? steps.reads() : List.of();
       captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
     }
+    listing = command.listing();
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
-    propose(
-        encode(command),
-        worthKeeping && rows == null && !steps.definesSchema() && leaderSteps.isEmpty() ? answer : null,
-        proposer);
+    boolean keeps =
+        worthKeeping
+            && !steps.definesSchema()
+            && leaderSteps.isEmpty()
+            && (rows == null || rows.equalFirstRuns());
+    propose(encode(command), keeps ? answer : null, proposer);
   }
 
   /** Call when replicas have returned the entry. Unless DDL explains that, a lock was missed. */
@@ -338,7 +347,7 @@ final class Committer {
     try {
       state.beginCommit();
       session.progress.beginCommit();
-      if (result != null && !limitedValues && start.foreignKeys() && session.holdsAllSteps()) {
+      if (result != null && !limitedValues && start.foreignKeys() && session.holdsCommit()) {
         keepInPlace(entry, result);
       }
       BooleanSupplier proposal = () -> proposer.propose(entry);
@@ -360,10 +369,11 @@ final class Committer {
       // Keep the SQLite transaction open, so that applying the log entry only has to commit it.
       // That requires that it contains all of this transaction's requests, and no schema change
       // from outside them.
-      if (session.holdsAllSteps()
+      if (session.holdsCommit()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();
-        access.keep(new ExecutedEntry(entry, result, script.valuesBefore(), script.values()));
+        SessionValues after = listing == null ? script.values() : RowStorer.valuesAfter(listing, script.newRows());
+        access.keep(new ExecutedEntry(entry, result, script.valuesBefore(), after));
       }
     } finally {
       access.lock().unlock();

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import java.util.regex.Pattern;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import dev.lockstep.server.state.Definitions;
@@ -36,6 +37,9 @@ final class ListedRows {
 
   private static final long HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
 
+  /** A false match only costs time. */
+  private static final Pattern CONFLICT_CLAUSE = Pattern.compile("(?i)CONFLICT|IGNORE|REPLACE");
+
   private final TransactionContext context;
   private final ExecutedSteps steps;
   private final RowVersions versions = new RowVersions();
@@ -45,10 +49,14 @@ final class ListedRows {
   /** The tables with listed rows. */
   private final Set<String> tables = new HashSet<>();
 
+  
+
   /** The definitions under which the rows are known to be right. */
   private Definitions definitions;
 
   private boolean hasMetDefinition;
+
+  
 
   private long nextNumber = 1;
   private long bytes;
@@ -162,7 +170,9 @@ final class ListedRows {
       if (withNewRows.contains(layout.table())) {
         versions.noteNewRowsIn(layout);
       }
+      
     }
+    
     nextNumber += listing.newRows.size();
     if (inPlace != null) {
       listing.newRows.forEach((row, rowid) -> inPlace.newRows().add(row.id(), rowid, 1));
@@ -177,6 +187,27 @@ final class ListedRows {
     return bytes + oldRows.bytes() <= steps.limits.scriptBytesMax()
         && heapBytes <= HEAP_BYTES_MAX
         && steps.reserveHeap(more);
+  }
+
+  /**
+   * Whether the first runs of the writes have left exactly what storing their rows leaves, and no
+   * old row needs a check. That holds for inserts that neither skip, replace nor reorder rows.
+   */
+  boolean equalFirstRuns() {
+    if (!oldRows.isEmpty() || hasMetDefinition) {
+      return false;
+    }
+    Set<String> sources = new HashSet<>();
+    for (ExecutedStep step : steps.list()) {
+      if (step.listed != null) {
+        if (!step.ranges.canCapture() || !step.ranges.ranges().getFirst().onlyAddsRowsInOrder()) {
+          return false;
+        }
+        sources.add(step.step.statements().getFirst().call().sql());
+      }
+    }
+    tables.forEach(table -> sources.add(definitions.relations().get(table).sql()));
+    return sources.stream().noneMatch(CONFLICT_CLAUSE.asPredicate());
   }
 
   /** Remembers the stored rows that have just been locked. Returns false if one has no rowid. */

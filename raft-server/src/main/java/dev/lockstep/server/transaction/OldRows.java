@@ -27,6 +27,10 @@ final class OldRows {
   /** An upper bound for the encoded size. */
   private long bytes;
 
+  boolean isEmpty() {
+    return known.isEmpty();
+  }
+
   boolean has(RowKey row) {
     return known.contains(row);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.state.SessionValues;
@@ -259,6 +260,16 @@ final class WriterSession {
    */
   boolean holdsAllSteps() {
     return isOpen() && ran.nextClearBit(0) == steps.count();
+  }
+
+  /** Whether the open SQLite transaction holds exactly what replicas will make of the commit. */
+  boolean holdsCommit() {
+    if (listed == null) {
+      return holdsAllSteps();
+    }
+    return isOpen()
+        && Iterables.all(
+            steps.list(), step -> step.listed == null || (ran.get(step.position) && !step.isUndone()));
   }
 
   private boolean isOpen() {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.BeforeEach;
 import dev.lockstep.server.command.CommandResult;
 import java.util.HashMap;
@@ -63,9 +64,9 @@ final class ListedRowsTest extends TransactionFixture {
   }
 
   private long scripts() {
-    Map<String, String> status = new HashMap<>();
-    cluster.registry().describe(status);
-    return Long.parseLong(status.get("transactions.becameScripts"));
+
+
+    return cluster.counter("becameScripts");
   }
 
   /** Others insert rows after each step, so that the steps are replayed and get other rowids. */
@@ -131,6 +132,31 @@ final class ListedRowsTest extends TransactionFixture {
     assertStoresWhatItsTextsDo("UPDATE item SET n = n + 1; " + write + "; UPDATE item SET n = 2 * n");
 
     assertThat(scripts()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "INSERT INTO note SELECT 'x', i FROM numbers              | true",
+        "INSERT INTO serial (n) SELECT i FROM numbers             | true",
+        "INSERT OR IGNORE INTO serial (n) SELECT i / 2 FROM numbers | false",
+        "REPLACE INTO event SELECT i / 2, i FROM numbers          | false",
+        "INSERT INTO tree SELECT i + 3, min(i + 4, 2003) FROM numbers | false"
+      })
+  void onlyPlainInsertsAreCommittedInPlace(String insert, boolean isInPlace) throws Exception {
+    given(
+        "CREATE TABLE serial (id INTEGER PRIMARY KEY AUTOINCREMENT, n UNIQUE)",
+        "CREATE TABLE numbers AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
+            + " WHERE i < 2000) SELECT i FROM n");
+    TestTransaction transaction = beginReadCommitted();
+    transaction.step(insert);
+    transaction.step("SELECT count(*) FROM item");
+    
+
+    commitUntilDecided(transaction);
+
+    assertThat(cluster.counter("committedInPlace")).isEqualTo(isInPlace ? 1 : 0);
   }
 
   @Test

@@ -233,6 +233,14 @@ public final class StatementRanges {
             .anyMatch(write -> !write.alwaysChoosesRowid());
   }
 
+  /** Whether the statement's only write is an insert into a table that does not refer to itself. */
+  public boolean onlyAddsRowsInOrder() {
+    return writes.size() == 1
+        && writes.getFirst().kind() == Kind.INSERT
+        && writes.getFirst().hooked()
+        && !writes.getFirst().table().rowLayout().refersToItself();
+  }
+
   /** Whether the statement is one insert that reads only to check its keys and foreign keys. */
   public boolean readsOnlyToCheck() {
     return writes.size() == 1
