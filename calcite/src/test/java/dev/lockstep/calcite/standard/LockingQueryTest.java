@@ -78,7 +78,9 @@ final class LockingQueryTest {
         "SELECT 1 FROM job, room, lock FOR UPDATE OF job FOR SHARE OF lock FOR UPDATE OF room"
             + " # SELECT 1, `job`.`id`, `room`.`id` FROM job, room, lock",
         "SELECT 1 FROM jobs, (room) r FOR UPDATE OF r, jobs"
-            + " # SELECT 1, `r`.`id` FROM jobs, (room) r",
+            + " # SELECT 1, (SELECT lockstep_row FROM (SELECT `id` AS lockstep_row, `id` AS"
+            + " lockstep_key0 FROM main.`job`) WHERE lockstep_key0 IS `jobs`.`id`), `r`.`id` FROM"
+            + " jobs, (room) r",
         "SELECT 1 FROM job, job parent FOR UPDATE OF job"
             + " # SELECT 1, `job`.`id` FROM job, job parent",
         "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
@@ -125,7 +127,7 @@ final class LockingQueryTest {
         "SELECT state FROM job GROUP BY state FOR UPDATE",
         "SELECT rank() OVER w FROM job WINDOW w AS (ORDER BY id) FOR UPDATE",
         "SELECT id FROM job UNION SELECT 1 FOR UPDATE",
-        "SELECT id FROM jobs FOR UPDATE",
+        "SELECT state FROM (SELECT state FROM jobs) FOR UPDATE",
         "SELECT 1 FOR UPDATE",
         "SELECT median(id) FROM job FOR UPDATE SKIP LOCKED",
         "SELECT id FROM job FOR UPDATE OF job, nope",

@@ -139,7 +139,7 @@ record LockRequest(
   }
 
   /** Whether each result row stands for one row of the FROM clause. */
-  private static boolean hasRowsOfSources(QueryTree query) {
+  static boolean hasRowsOfSources(QueryTree query) {
     Select select = query.selects().get(0);
     return query.selects().size() == 1
         && !select.from().isEmpty()

@@ -11,6 +11,7 @@ import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ final class LockedTables {
    * @param alias the table's name if it has no alias; empty for a subquery without one
    * @param table null for a subquery, a common table or a function
    */
-  private record Source(String alias, InsertTarget table) {
+  private record Source(String alias, InsertTarget table, QueryTree.Join join) {
     boolean isLockable() {
       return table != null && !table.keyColumns().isEmpty();
     }
@@ -53,12 +54,14 @@ final class LockedTables {
     }
   }
 
-  private final QueryTree query;
+  /** The query's common tables, by their lower-case names. */
+  private final Map<String, QueryTree.CommonTable> common;
+
   private final Catalog catalog;
   private final List<Source> sources = new ArrayList<>();
 
   private LockedTables(QueryTree query, Catalog catalog) {
-    this.query = query;
+    this.common = InnerTables.commonTablesIn(query, Map.of());
     this.catalog = catalog;
   }
 
@@ -77,12 +80,48 @@ final class LockedTables {
       named.addAll(tables.named(name));
     }
     List<RowLock.Key> keys = new ArrayList<>();
-    for (Source source : tables.where(Source::isLockable)) {
-      if (names.isEmpty() || named.contains(source)) {
+    for (Source source : tables.where(each -> names.isEmpty() || named.contains(each))) {
+      if (source.isLockable()) {
         keys.add(tables.keyOf(source));
+        continue;
+      }
+      for (InnerTables.Use use : InnerTables.of(source.join(), tables.common, catalog)) {
+        keys.add(tables.keyOf(use, source.alias()));
       }
     }
     return keys;
+  }
+
+  /** Finds the row of a table within a view or subquery by its primary key. */
+  private RowLock.Key keyOf(InnerTables.Use use, String alias)
+      throws StatementException, SQLException {
+    String table = use.table.table();
+    List<String> primaryKey =
+        catalog.table(table).columns().stream()
+            .filter(column -> column.primaryKey() > 0)
+            .map(column -> SqlNames.lower(column.name()))
+            .toList();
+    if (primaryKey.isEmpty() || !use.shown.keySet().containsAll(primaryKey)) {
+      throw InnerTables.refusal("a view or subquery that lacks the primary key of " + table);
+    }
+    // Inner names must not hide the outer columns of a subquery without an alias.
+    String prefix = alias.isEmpty() ? "" : Words.name(alias) + ".";
+    List<String> columns = new ArrayList<>();
+    List<String> conditions = new ArrayList<>();
+    for (String column : primaryKey) {
+      String inner = "lockstep_key" + columns.size();
+      columns.add(Words.name(column) + " AS " + inner);
+      conditions.add(inner + " IS " + prefix + Words.name(use.shown.get(column)));
+    }
+    String key = new Source(alias, use.table, null).key("");
+    String lookup =
+        "(SELECT lockstep_row FROM (SELECT %s AS lockstep_row, %s FROM main.%s) WHERE %s)"
+            .formatted(
+                key,
+                String.join(", ", columns),
+                Words.name(table),
+                String.join(" AND ", conditions));
+    return new RowLock.Key(SqlNames.lower(table), lookup, key, lookup);
   }
 
   private RowLock.Key keyOf(Source source) throws SQLException {
@@ -106,19 +145,18 @@ final class LockedTables {
       if (join.source() instanceof QueryTree.Nested nested) {
         add(nested.joins());
         if (nested.joins().size() == 1 && join.alias() != null) {
-          sources.add(new Source(join.alias(), sources.remove(sources.size() - 1).table()));
+          Source inner = sources.removeLast();
+          sources.add(new Source(join.alias(), inner.table(), inner.join()));
         }
       } else if (join.source() instanceof QueryTree.Named named) {
-        boolean isCommon =
-            named.schema() == null
-                && query.with().stream()
-                    .anyMatch(common -> SqlNames.same(common.name(), named.name()));
+        boolean isCommon = named.schema() == null && common.containsKey(SqlNames.lower(named.name()));
         sources.add(
             new Source(
                 Objects.requireNonNullElse(join.alias(), named.name()),
-                isCommon ? null : InsertTarget.ofTable(catalog.connection(), named.name())));
+                isCommon ? null : InsertTarget.ofTable(catalog.connection(), named.name()),
+                join));
       } else {
-        sources.add(new Source(Objects.requireNonNullElse(join.alias(), ""), null));
+        sources.add(new Source(Objects.requireNonNullElse(join.alias(), ""), null, join));
       }
     }
   }

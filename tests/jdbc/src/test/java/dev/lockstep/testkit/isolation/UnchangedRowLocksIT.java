@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rows that a statement locks or waits for at READ COMMITTED without changing them. */
 @Tag("slow")
@@ -33,6 +35,10 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
         CREATE TABLE reply (id INT PRIMARY KEY, person INT REFERENCES person);
         CREATE TABLE booking (id INT PRIMARY KEY, during INT4RANGE, n INT,
           EXCLUDE USING gist (during WITH &&));
+        CREATE VIEW items AS SELECT * FROM item;
+        CREATE VIEW tagged (label, b, a) AS
+          SELECT t.name, p.b, p.a FROM tag t JOIN (SELECT * FROM pair) p ON p.a = t.name;
+        CREATE VIEW totals AS SELECT item AS id, count(*) AS n FROM line GROUP BY item;
         CREATE PROCEDURE keep_job() LANGUAGE plpgsql AS $$ BEGIN INSERT INTO job VALUES (1, 0)
           ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5; END $$
         """);
@@ -61,6 +67,14 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
           INSERT INTO watched VALUES (1, 0) ON CONFLICT (id) DO UPDATE SET n = 0 WHERE watched.n < 0 | DELETE FROM watched | 1
           INSERT INTO label (name) VALUES ('a'), ('b') ON CONFLICT (name) DO UPDATE SET name = 'c' WHERE label.id < 0 | INSERT INTO label (name) VALUES ('a') | 23505
           INSERT INTO person VALUES (9, 'ANN') ON CONFLICT (lower(mail)) DO UPDATE SET n = 1 WHERE person.n > 5 | UPDATE person SET n = 2 WHERE id = 1 | 1
+          SELECT v.n FROM job JOIN items v ON v.id = job.id FOR UPDATE | UPDATE item SET n = 0 WHERE id = 1 | 1
+          SELECT v.n FROM job JOIN items v USING (id) FOR SHARE OF v | UPDATE item SET n = 0 WHERE id = 1 | 1
+          SELECT * FROM items WHERE id = 7 FOR UPDATE     | UPDATE item SET n = 0 WHERE id = 7                | 1
+          SELECT * FROM job, (SELECT name AS k FROM tag) t WHERE k = 'b' FOR UPDATE | DELETE FROM tag WHERE name = 'b' | 1
+          SELECT * FROM job, (SELECT name FROM tag) WHERE name = 'b' FOR UPDATE | DELETE FROM tag WHERE name = 'b' | 1
+          SELECT * FROM job, (SELECT id, n FROM item) i(a, b) WHERE a = 7 FOR UPDATE | DELETE FROM item WHERE id = 7 | 1
+          SELECT * FROM job, item i(a) WHERE a = 7 FOR UPDATE | DELETE FROM item WHERE id = 7                 | 1
+          SELECT label FROM tagged FOR UPDATE             | UPDATE pair SET n = 1                             | 1
           CALL keep_job()                                 | UPDATE job SET priority = 6                       | 1
           DELETE FROM reply WHERE id = 2                  | DELETE FROM person WHERE id = 2                   | 1
           UPDATE reply SET person = 3 WHERE id = 2        | DELETE FROM person WHERE id = 2                   | 1
@@ -100,6 +114,12 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
           INSERT INTO item VALUES (1, 0), (2, 0) ON CONFLICT (id) DO UPDATE SET n = 1 WHERE item.n < 0 | INSERT INTO line (item) VALUES (1) | 1
           INSERT INTO tag VALUES ('a', 1), ('c', 1) ON CONFLICT DO NOTHING | UPDATE tag SET n = 2 WHERE name = 'a' | 1
           MERGE INTO tag USING (VALUES ('a')) s(name) ON tag.name = s.name WHEN NOT MATCHED THEN INSERT VALUES (s.name, 0) | UPDATE tag SET n = 2 WHERE name = 'a' | 1
+          SELECT v.n FROM job JOIN items v ON v.id = job.id FOR UPDATE | UPDATE item SET n = 0 WHERE id = 2 | 1
+          SELECT v.n FROM job JOIN items v ON v.id = job.id FOR UPDATE OF job | UPDATE item SET n = 0 WHERE id = 1 | 1
+          SELECT 1 FROM job LEFT JOIN totals USING (id) FOR UPDATE OF job | UPDATE item SET n = 0 WHERE id = 1 | 1
+          SELECT 1 FROM job LEFT JOIN items v ON v.id = -job.id, generate_series(1, 2) g, unnest(ARRAY[1]) u, (VALUES (1)) w(a) FOR UPDATE | UPDATE item SET n = 0 | 300
+          WITH i AS (SELECT id FROM item) SELECT 1 FROM job JOIN i USING (id) FOR UPDATE | UPDATE item SET n = 0 WHERE id = 1 | 1
+          SELECT * FROM job, (SELECT name FROM tag) WHERE name = 'b' FOR UPDATE | DELETE FROM tag WHERE name = 'a' | 1
           DELETE FROM reply WHERE id = 3                  | DELETE FROM person WHERE id = 2                   | 23503
           UPDATE booking SET n = 1                        | INSERT INTO booking VALUES (2, '[2,3)')           | 23P01
           UPDATE person SET n = 1 WHERE id = 1            | INSERT INTO person VALUES (9, 'ANN')              | 23505
@@ -118,6 +138,31 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
       fill();
       fillMore();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "totals",
+        "(SELECT n FROM item) i",
+        "(SELECT id + 0 AS id FROM item) i",
+        "(SELECT * FROM note) i",
+        "(SELECT id FROM item LIMIT 1) i",
+        "(SELECT id FROM item UNION ALL SELECT id FROM job) i",
+        "LATERAL (SELECT id FROM item WHERE item.id > job.id ORDER BY id LIMIT 1) i"
+      })
+  void forUpdateOfRowsThatCannotBeNamedIsRefused(String source) throws SQLException {
+    assertThatThrownBy(() -> run(begin(PLAIN), "SELECT 1 FROM job, " + source + " FOR UPDATE"))
+        .isInstanceOf(SQLFeatureNotSupportedException.class)
+        .hasMessageContaining("FOR UPDATE OF");
+  }
+
+  @Test
+  void skipLockedPassesTheRowsOfAView() throws SQLException {
+    String first = "SELECT id FROM items ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+
+    assertThat(run(begin(PLAIN), first)).isEqualTo("1");
+    assertThat(run(begin(PLAIN), first)).isEqualTo("2");
   }
 
   @Test
