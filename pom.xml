@@ -144,7 +144,7 @@
       compiler alone: what runs for seconds does not earn the time of the other. A test that hangs fails, with the stacks of all threads.
       The sizes of code cache and metaspace avoid repeated compilations and full collections while classes are loaded.
     -->
-    <test.jvm.arguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.arguments>
+    <test.jvm.arguments>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Dlockstep.invariants=true -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>

@@ -23,7 +23,7 @@ public final class LockOwner {
 
     /**
      * A write or commit on its way into the log that has not waited for row locks. Nobody waits for
-     * it either. It {@linkplain LockManager#bypass breaks} the row locks that it meets.
+     * it either. It {@linkplain RowLockManager#bypass breaks} the row locks that it meets.
      */
     BYPASS
   }
@@ -43,7 +43,7 @@ public final class LockOwner {
    */
   volatile boolean hasUnusedRows;
 
-  /** See {@link LockManager#changedByOthers}. Used by the owner's thread. */
+  /** See {@link RowLockManager#changedByOthers}. Used by the owner's thread. */
   long youngestAwaited = Long.MAX_VALUE;
 
   final Set<Lock> locks = new HashSet<>();
@@ -102,6 +102,11 @@ public final class LockOwner {
   /** Whether the owner's row locks have failed to keep somebody out. Thread-safe. */
   public boolean isBroken() {
     return broken;
+  }
+
+  /** Whether this is a row lock that ends with the request, unless it is kept. */
+  boolean takesTentatively(Lock lock) {
+    return role == Role.READ_COMMITTED && lock.mode().isPinned() && lock.mode() != LockMode.ROW;
   }
 
   public long id() {

@@ -1,103 +1,217 @@
 package dev.lockstep.server.lock;
 
-import com.google.common.collect.Iterables;
+import static com.google.common.base.Verify.verify;
+
 import dev.lockstep.server.lock.LockOwner.Role;
-import dev.lockstep.server.lock.LockTable.Held;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.facts.rows.RangeIndex;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The row locks of READ COMMITTED: those of all owners but {@link Role#SERIALIZABLE}. A
- * transaction's lock on one row or key is hashed by that key. All others are ranges. Guarded by the
- * {@link LockManager}.
+ * The granted locks on rows, which are never revoked. The {@linkplain Role roles} of their owners
+ * say who waits for whom. Not thread-safe.
  */
 final class RowLockTable {
-  /** The hashed locks, by table and key. */
-  private final Map<String, Map<Object, List<Held>>> hashed = new HashMap<>();
+  /** The {@link LockMode#ROW} locks of all owners, by row, because one may hold very many. */
+  private final Map<Lock.Row, Held> forUpdate = new HashMap<>();
 
-  private final RangeIndex<Held> ranges = new RangeIndex<>(List.of(), held -> rowsOf(held.lock()));
+  /** The other locks of serializable transactions, for which only FOR UPDATE waits. */
+  private final LocksByTable serializable = new LocksByTable();
 
-  private static KeyRange rowsOf(Lock lock) {
-    return lock.range().withAllColumns();
-  }
+  /** All locks of the other owners. */
+  private final RowLockIndex readCommitted = new RowLockIndex();
 
-  private static boolean hasOneKey(Lock lock) {
-    return lock.isNewKey() || lock.range().namesRow();
-  }
+  /** The number of locks with the role {@link Role#BYPASS}. */
+  private int bypasses;
 
-  private static boolean isHashed(Held held) {
-    return held.owner().role == Role.READ_COMMITTED && hasOneKey(held.lock());
-  }
+  private long youngestOwner;
 
   void add(Held held) {
-    KeyRange range = held.lock().range();
-    if (isHashed(held)) {
-      hashed
-          .computeIfAbsent(range.table(), table -> new HashMap<>())
-          .computeIfAbsent(range.uniqueKey(), key -> new ArrayList<>(1))
-          .add(held);
-    } else {
-      ranges.add(held);
+    if (held.lock().mode() == LockMode.ROW) {
+      forUpdate.put(held.lock().row(), held);
+    }
+    if (held.owner().role != Role.SERIALIZABLE) {
+      readCommitted.add(held);
+      youngestOwner = Math.max(youngestOwner, held.owner().id());
+      bypasses += held.owner().role == Role.BYPASS ? 1 : 0;
+      if (bypasses > 0) {
+        breakOverlapping(held);
+      }
+    } else if (held.lock().mode() != LockMode.ROW) {
+      serializable.add(held);
     }
   }
 
-  /** Removes a lock, and returns false if it is a range, which {@link #removeRanges} must do. */
-  boolean removeHashed(Held held) {
-    if (!isHashed(held)) {
+  /** Marks the transactions that share a row with a bypass, whichever of the two has come first. */
+  private void breakOverlapping(Held added) {
+    if (added.owner().role == Role.BYPASS) {
+      readCommitted.find(
+          added.lock(),
+          held -> {
+            held.owner().broken |=
+                held.owner().role == Role.READ_COMMITTED && breaks(added.lock(), held.lock());
+            return false;
+          });
+    } else if (readCommitted.find(
+            added.lock(), held -> held.owner().role == Role.BYPASS && breaks(held.lock(), added.lock()))
+        != null) {
+      added.owner().broken = true;
+    }
+  }
+
+  /** A new key keeps only the same key out, and certification finds that among many. */
+  private static boolean breaks(Lock bypass, Lock row) {
+    return !row.isNewKey() || bypass.range().isOneRow();
+  }
+
+  /** Removes a lock, and maybe others that the filter accepts. See {@link LocksByTable#removeIn}. */
+  void remove(LockOwner owner, Lock lock, Predicate<Held> filter, Set<Object> cleaned) {
+    if (lock.mode() == LockMode.ROW) {
+      forUpdate.remove(lock.row());
+    }
+    if (owner.role == Role.SERIALIZABLE) {
+      serializable.removeIn(lock, filter, cleaned);
+    } else if (!readCommitted.removeHashed(new Held(owner, lock)) && cleaned.add(readCommitted)) {
+      readCommitted.removeRanges(filter);
+    }
+    bypasses -= owner.role == Role.BYPASS ? 1 : 0;
+  }
+
+  /**
+   * Returns a lock of another owner that the wanted one must wait for, or null.
+   *
+   * @param counts accepts the owners whose locks of READ COMMITTED count
+   */
+  Held blockerOf(LockOwner owner, Lock wanted, Predicate<LockOwner> counts) {
+    if (wanted.mode() == LockMode.ROW) {
+      Held holder = forUpdate.get(wanted.row());
+      if (holder == null) {
+        holder = serializable.find(owner, withKeyColumns(wanted));
+      }
+      if (holder != null && holder.owner() != owner) {
+        return holder;
+      } else if (holder != null && owner.role == Role.SERIALIZABLE) {
+        return null;
+      }
+    }
+    return readCommitted.find(
+        wanted,
+        held ->
+            held.owner() != owner
+                && waitsFor(owner, wanted, held)
+                && counts.test(held.owner())
+                && !isKept(owner, wanted, held));
+  }
+
+  /** FOR NO KEY UPDATE lacks the columns of keys, but waits for their changes too. */
+  private static Lock withKeyColumns(Lock row) {
+    return row.range().namesRow()
+        ? new Lock(LockMode.ROW, row.range().withAllColumns(), row.rowKey())
+        : row;
+  }
+
+  /**
+   * Whether FOR UPDATE asks for a row that it has. It then waits only if it needs more columns, for
+   * those who share the row's key.
+   */
+  private boolean isKept(LockOwner owner, Lock wanted, Held other) {
+    Held own = wanted.mode() == LockMode.ROW ? forUpdate.get(wanted.row()) : null;
+    return own != null && own.owner() == owner && own.lock().excludesRow(other.lock());
+  }
+
+  private static boolean waitsFor(LockOwner owner, Lock wanted, Held held) {
+    Role holder = held.owner().role;
+    if (wanted.mode() == LockMode.ROW && held.lock().mode() == LockMode.ROW) {
+      // The key has decided this, and the range may be a whole table.
       return false;
     }
-    Map<Object, List<Held>> keys = hashed.get(held.lock().range().table());
-    if (keys != null) {
-      keys.computeIfPresent(
-          held.lock().range().uniqueKey(),
-          (key, all) -> all.remove(held) && all.isEmpty() ? null : all);
-      if (keys.isEmpty()) {
-        hashed.remove(held.lock().range().table());
+    return switch (owner.role) {
+      case SERIALIZABLE ->
+          holder == Role.READ_COMMITTED && wanted.mode().waitsFor(held.lock().mode());
+      case READ_COMMITTED -> holder == Role.READ_COMMITTED || holder == Role.AUTOCOMMIT;
+      case AUTOCOMMIT -> holder == Role.READ_COMMITTED;
+      case BYPASS -> held.owner().sealed && breaks(wanted, held.lock());
+    };
+  }
+
+  boolean hasLockedRow(Lock lock) {
+    return readCommitted.find(lock, held -> held.owner().role == Role.READ_COMMITTED && !held.lock().isNewKey())
+        != null;
+  }
+
+  long youngestOwner() {
+    return youngestOwner;
+  }
+
+  List<KeyRange> changedByOthers(LockOwner owner, String table) {
+    return readCommitted
+        .ofTransactions(table)
+        .filter(held -> held.lock().mode() == LockMode.CHANGED_ROW)
+        .filter(held -> held.owner() != owner && held.owner().id() <= owner.youngestAwaited)
+        .map(held -> held.lock().range())
+        .toList();
+  }
+
+  /** Returns the locks that other transactions hold on the stored rows of a table. */
+  List<Lock> heldByOthers(LockOwner owner, String table) {
+    return Stream.of(
+            forUpdate.values().stream(),
+            serializable.in(table),
+            readCommitted
+                .ofTransactions(table)
+                .filter(held ->
+                    held.lock().mode() == LockMode.CHANGED_ROW
+                        || (held.lock().mode() == LockMode.SHARED_ROW
+                            && owner.role != Role.SERIALIZABLE)))
+        .flatMap(held -> held)
+        .filter(held -> held.owner() != owner && table.equals(held.lock().range().table()))
+        .map(Held::lock)
+        .toList();
+  }
+
+  /** Returns all locks. Of one owner's {@link LockMode#ROW} locks on a row, some may be missing. */
+  Stream<Held> stream() {
+    return Stream.of(forUpdate.values().stream(), serializable.stream(), readCommitted.stream())
+        .flatMap(held -> held);
+  }
+
+  /** Checks what the commits at READ COMMITTED rely on. */
+  void checkInvariants() {
+    List<Held> all = readCommitted.stream().toList();
+    verify(
+        all.stream().filter(held -> held.owner().role == Role.BYPASS).count() == bypasses,
+        "the count of bypasses is wrong");
+    for (Held held : all) {
+      LockOwner owner = held.owner();
+      if (owner.role == Role.BYPASS) {
+        Held intact =
+            readCommitted.find(
+                held.lock(),
+                other ->
+                    other.owner().role == Role.READ_COMMITTED
+                        && breaks(held.lock(), other.lock())
+                        && !other.owner().broken);
+        verify(intact == null, "a bypass has not broken %s", intact);
+      } else if (owner.sealed && held.lock().range().isOneRow()) {
+        Held second =
+            readCommitted.find(
+                held.lock(),
+                other ->
+                    other.owner() != owner
+                        && other.owner().sealed
+                        && other.lock().range().isOneRow());
+        verify(second == null, "two commits rely on %s", second);
       }
     }
-    return true;
   }
 
-  void removeRanges(Predicate<Held> filter) {
-    ranges.removeIf(filter);
-  }
-
-  /** Returns a lock that excludes the wanted one and passes the filter, or null. */
-  Held find(Lock wanted, Predicate<Held> filter) {
-    Predicate<Held> test = held -> wanted.excludesRow(held.lock()) && filter.test(held);
-    for (Held held : hashedCandidates(wanted)) {
-      if (test.test(held)) {
-        return held;
-      }
-    }
-    return ranges.isEmpty() ? null : ranges.find(rowsOf(wanted), test);
-  }
-
-  private Iterable<Held> hashedCandidates(Lock wanted) {
-    KeyRange range = wanted.range();
-    if (range.table() == null) {
-      return hashed.keySet().stream().flatMap(this::hashedIn).toList();
-    }
-    Map<Object, List<Held>> keys = hashed.getOrDefault(range.table(), Map.of());
-    return hasOneKey(wanted)
-        ? keys.getOrDefault(range.uniqueKey(), List.of())
-        : Iterables.concat(keys.values());
-  }
-
-  private Stream<Held> hashedIn(String table) {
-    return hashed.getOrDefault(table, Map.of()).values().stream().flatMap(List::stream);
-  }
-
-  /** Returns the locks of transactions on the stored rows of a table. */
-  Stream<Held> ofTransactions(String table) {
-    return Stream.concat(hashedIn(table), ranges.stream())
-        .filter(held -> held.owner().role == Role.READ_COMMITTED)
-        .filter(held -> table.equals(held.lock().range().table()) && !held.lock().isNewKey());
+  /** Whether this is the only owner of a {@link LockMode#ROW} lock's row. */
+  boolean isOnlyOwner(LockOwner owner, Lock row) {
+    Held held = forUpdate.get(row.row());
+    return held != null && held.owner() == owner;
   }
 }

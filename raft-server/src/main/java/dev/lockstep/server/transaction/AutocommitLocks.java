@@ -115,13 +115,13 @@ public final class AutocommitLocks implements AutoCloseable {
     write.locksItself();
     if (!hadTurn) {
       hadTurn = true;
-      LockRequest turn = locks.acquireInTurn(owner, write.footprint());
+      LockRequest turn = locks.rows().acquireInTurn(owner, write.footprint());
       if (turn != null) {
         return manner == Manner.AVOID ? asTransaction() : new Next.Wait(turn.outcome());
       }
     }
     locks.acquireAtOnce(owner, write.footprint());
-    if (!locks.isTaken(owner, write.footprint())) {
+    if (!locks.rows().isTaken(owner, write.footprint())) {
       return Next.Step.PROPOSE;
     } else if (manner == Manner.AVOID) {
       return asTransaction();
@@ -152,7 +152,7 @@ public final class AutocommitLocks implements AutoCloseable {
       return Next.Step.AWAIT_WRITER;
     } else if (run.verdict() != DryRun.Verdict.SHORT) {
       return asTransaction();
-    } else if (locks.isTaken(owner, run.needs().all())) {
+    } else if (locks.rows().isTaken(owner, run.needs().all())) {
       return awaitRows(run.needs().all());
     } else if (run.needs().isExact() && (holdsOnNewerData(run, ranges) || !mayPickLocked(ranges))) {
       return Next.Step.PROPOSE;
@@ -187,7 +187,7 @@ public final class AutocommitLocks implements AutoCloseable {
         write.footprint().stream()
             .filter(lock -> isChange(lock) || mayReferTo(ranges, lock.range().table()))
             .toList();
-    return context.locks.hasLockedRow(rows);
+    return context.locks.rows().hasLockedRow(rows);
   }
 
   private static boolean mayReferTo(StepRanges ranges, String parent) {

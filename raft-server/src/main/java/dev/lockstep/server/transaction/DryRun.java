@@ -151,7 +151,7 @@ public record DryRun(
                 write.foreignKeys(),
                 context.readers,
                 table -> false,
-                table -> context.locks.changedByOthers(search.owner(), table))) {
+                table -> context.locks.rows().changedByOthers(search.owner(), table))) {
       access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =

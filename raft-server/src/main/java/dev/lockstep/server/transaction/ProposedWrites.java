@@ -143,9 +143,9 @@ public final class ProposedWrites {
       unlocked.remove(this);
     }
 
-    /** See {@link dev.lockstep.server.lock.LockManager#bypass}. */
+    /** See {@link dev.lockstep.server.lock.RowLockManager#bypass}. */
     LockRequest bypass() throws SQLException {
-      LockRequest request = locks.bypass(owner(), footprint());
+      LockRequest request = locks.rows().bypass(owner(), footprint());
       locksItself();
       return request;
     }

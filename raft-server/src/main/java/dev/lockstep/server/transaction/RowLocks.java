@@ -2,10 +2,10 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.lock.Lock;
-import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.lock.RowLockManager;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RowCapture;
 import java.sql.SQLException;
@@ -25,7 +25,7 @@ final class RowLocks {
   static final int ROWS_MAX = RowCapture.ROWS_MAX;
 
   private final TransactionContext context;
-  private final LockManager manager;
+  private final RowLockManager manager;
   private final LockOwner owner;
   private final boolean isReadCommitted;
   private final boolean relies;
@@ -56,7 +56,7 @@ final class RowLocks {
 
   RowLocks(TransactionContext context, LockOwner owner, TransactionStart start) {
     this.context = context;
-    this.manager = context.locks;
+    this.manager = context.locks.rows();
     this.owner = owner;
     this.isReadCommitted = start.isolation() == Isolation.READ_COMMITTED;
     this.relies = !start.certifiesQueries();
@@ -146,7 +146,7 @@ final class RowLocks {
     if (needs.kept().isEmpty() && needs.awaited().isEmpty()) {
       return null;
     } else if (waits) {
-      return manager.acquire(owner, needs.all());
+      return context.locks.acquire(owner, needs.all());
     }
     hasGaps |= manager.isTaken(owner, needs.kept());
     return null;
@@ -189,7 +189,7 @@ final class RowLocks {
         locks.add(lock);
       }
     }
-    manager.acquireAtOnce(owner, locks);
+    context.locks.acquireAtOnce(owner, locks);
   }
 
   /** Begins an attempt to commit, which may have to wait for locks. */
@@ -199,7 +199,7 @@ final class RowLocks {
     }
   }
 
-  /** See {@link LockManager#seal}. */
+  /** See {@link RowLockManager#seal}. */
   boolean seal() {
     return areIntact() && manager.seal(owner);
   }

@@ -243,7 +243,7 @@ final class TransactionLocks {
     }
     List<Lock> locks = escalation.widen(wanted);
     boolean mayWait = waits && !resuming;
-    if (!mayWait && manager.isTaken(owner, found)) {
+    if (!mayWait && manager.rows().isTaken(owner, found)) {
       throw new RowLockedException(waits);
     }
     if (!mayWait && rows.isReadCommitted() && !resuming) {
@@ -257,7 +257,7 @@ final class TransactionLocks {
     }
     escalation.granted(locks);
     rows.noteLocked(found);
-    manager.keep(owner, found);
+    manager.rows().keep(owner, found);
     if (!rows.isReadCommitted()) {
       rows.claim(found.stream().map(Lock::range).toList());
     }
@@ -270,13 +270,13 @@ final class TransactionLocks {
     }
   }
 
-  /** See {@link LockManager#changedByOthers}. */
+  /** See {@link dev.lockstep.server.lock.RowLockManager#changedByOthers}. */
   List<KeyRange> changedByOthers(String table) {
-    return manager.changedByOthers(owner, table);
+    return manager.rows().changedByOthers(owner, table);
   }
 
   List<Lock> pinnedByOthers(String table) {
-    return manager.pinnedByOthers(owner, table);
+    return manager.rows().pinnedByOthers(owner, table);
   }
 
   /**

@@ -22,7 +22,8 @@ final class LockManagerPropertyTest {
           LockMode.ROW);
 
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager = new LockManager(clock::nanoTime, clock, 50, 1_000);
+  private final LockManager manager =
+      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
   private final Map<LockOwner, LockRequest> requests = new LinkedHashMap<>();
   private long lastId;
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The lock manager alone. Its ranges are whole tables, which stand for rows here. */
 final class LockManagerTest {
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager = new LockManager(clock::nanoTime, clock, 50, 1_000);
+  private final LockManager manager =
+      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
   private final LockOwner alice = new LockOwner(1);
   private final LockOwner bob = new LockOwner(2);
   private final LockOwner carol = new LockOwner(3);
@@ -339,8 +340,8 @@ final class LockManagerTest {
                 carol, List.of(lock(LockMode.UPDATE, "b"), lock(LockMode.ROW, "a"))))
         .isFalse();
     assertThat(carol.locks).isEmpty();
-    assertThat(manager.pinnedByOthers(carol, "a")).containsExactly(lock(LockMode.ROW, "a"));
-    assertThat(manager.pinnedByOthers(alice, "a")).isEmpty();
+    assertThat(manager.rows().pinnedByOthers(carol, "a")).containsExactly(lock(LockMode.ROW, "a"));
+    assertThat(manager.rows().pinnedByOthers(alice, "a")).isEmpty();
   }
 
   /** Bob was told to ask again, Carol has come after him, and the row is free. */
@@ -453,9 +454,9 @@ final class LockManagerTest {
     holds(alice, LockMode.ROW, "a");
     manager.acquire(bob, List.of(lock(LockMode.ROW, "a"), lock(LockMode.ROW, "b")));
 
-    assertThat(manager.pinnedByOthers(carol, "b")).containsExactly(lock(LockMode.ROW, "b"));
-    assertThat(manager.pinnedByOthers(alice, "a")).isEmpty();
-    assertThat(manager.pinnedByOthers(alice, "b")).isEmpty();
+    assertThat(manager.rows().pinnedByOthers(carol, "b")).containsExactly(lock(LockMode.ROW, "b"));
+    assertThat(manager.rows().pinnedByOthers(alice, "a")).isEmpty();
+    assertThat(manager.rows().pinnedByOthers(alice, "b")).isEmpty();
   }
 
   @Test

@@ -4,7 +4,9 @@ import static dev.lockstep.server.lock.LockManagerTest.lock;
 import static dev.lockstep.server.lock.LockMode.CHANGED_ROW;
 import static dev.lockstep.server.lock.LockMode.SHARED_ROW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.VerifyException;
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest.Outcome;
 import java.util.List;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The row locks of READ COMMITTED in the lock manager. Whole tables stand for rows here. */
 final class RowLocksTest {
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager = new LockManager(clock::nanoTime, clock, 50, 1_000);
+  private final LockManager manager =
+      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
   private final LockOwner alice = new LockOwner(1, Role.READ_COMMITTED);
   private final LockOwner bob = new LockOwner(2, Role.READ_COMMITTED);
   private final LockOwner carol = new LockOwner(3, Role.READ_COMMITTED);
@@ -25,7 +28,7 @@ final class RowLocksTest {
 
   private void keeps(LockOwner owner, List<Lock> locks) {
     assertThat(manager.acquire(owner, locks)).as("has to wait").isNull();
-    manager.keep(owner, locks);
+    manager.rows().keep(owner, locks);
   }
 
   private CompletableFuture<Outcome> waits(LockOwner owner, List<Lock> locks) {
@@ -61,6 +64,14 @@ final class RowLocksTest {
   }
 
   @Test
+  void checkOfInvariantsNoticesALostLock() {
+    keeps(alice, row("a"));
+    alice.locks.clear();
+
+    assertThatThrownBy(() -> manager.acquire(bob, row("b"))).isInstanceOf(VerifyException.class);
+  }
+
+  @Test
   void sharedLocksKeepOnlyWritersOut() {
     keeps(alice, List.of(lock(SHARED_ROW, "a")));
     keeps(bob, List.of(lock(SHARED_ROW, "a")));
@@ -92,11 +103,11 @@ final class RowLocksTest {
   void autocommitWritesOverlapUntilATransactionWaits() {
     LockOwner first = new LockOwner(-3, Role.AUTOCOMMIT);
     LockOwner second = new LockOwner(-2, Role.AUTOCOMMIT);
-    assertThat(manager.acquireInTurn(first, row("a"))).isNull();
-    assertThat(manager.acquireInTurn(second, row("a"))).isNull();
+    assertThat(manager.rows().acquireInTurn(first, row("a"))).isNull();
+    assertThat(manager.rows().acquireInTurn(second, row("a"))).isNull();
     CompletableFuture<Outcome> transaction = waits(alice, row("a"));
 
-    LockRequest third = manager.acquireInTurn(new LockOwner(-1, Role.AUTOCOMMIT), row("a"));
+    LockRequest third = manager.rows().acquireInTurn(new LockOwner(-1, Role.AUTOCOMMIT), row("a"));
     manager.close(first);
     assertThat(third.outcome()).isNotDone();
     manager.close(second);
@@ -111,25 +122,25 @@ final class RowLocksTest {
     keeps(carol, row("c"));
     LockOwner bypass = new LockOwner(4, Role.BYPASS);
 
-    assertThat(manager.bypass(bypass, List.of(lock(CHANGED_ROW, "a"), lock(CHANGED_ROW, "b"))))
+    assertThat(manager.rows().bypass(bypass, List.of(lock(CHANGED_ROW, "a"), lock(CHANGED_ROW, "b"))))
         .isNull();
     keeps(bob, row("b"));
 
-    assertThat(manager.seal(alice)).isFalse();
-    assertThat(manager.seal(bob)).isFalse();
-    assertThat(manager.seal(carol)).isTrue();
+    assertThat(manager.rows().seal(alice)).isFalse();
+    assertThat(manager.rows().seal(bob)).isFalse();
+    assertThat(manager.rows().seal(carol)).isTrue();
   }
 
   @Test
   void bypassWaitsForASealedCommit() {
     keeps(alice, row("a"));
-    assertThat(manager.seal(alice)).isTrue();
+    assertThat(manager.rows().seal(alice)).isTrue();
 
-    LockRequest request = manager.bypass(new LockOwner(4, Role.BYPASS), row("a"));
+    LockRequest request = manager.rows().bypass(new LockOwner(4, Role.BYPASS), row("a"));
     assertThat(request.outcome()).isNotDone();
-    manager.unseal(alice);
+    manager.rows().unseal(alice);
 
     assertThat(request.outcome()).isCompletedWithValue(Outcome.GRANTED);
-    assertThat(manager.seal(alice)).isFalse();
+    assertThat(manager.rows().seal(alice)).isFalse();
   }
 }

@@ -158,6 +158,19 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
   }
 
   @Test
+  void forUpdateOfAnOwnRowWaitsForThoseWhoShareItsKey() throws Exception {
+    Connection owner = begin(PLAIN);
+    run(owner, "SELECT n FROM item WHERE id = 1 FOR NO KEY UPDATE");
+    Connection child = begin(PLAIN);
+    run(child, CHILD);
+
+    Future<String> stronger = waiting(owner, "SELECT n FROM item WHERE id = 1 FOR UPDATE");
+    child.commit();
+
+    assertThat(stronger.get()).isEqualTo("10");
+  }
+
+  @Test
   void skipLockedPassesTheRowsOfAView() throws SQLException {
     String first = "SELECT id FROM items ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
 
