@@ -53,9 +53,8 @@ public final class LockManager {
   }
 
   /** Makes each further operation check the invariants, and throw if one is violated. For tests. */
-  public synchronized LockManager checkingInvariants() {
+  public synchronized void checkInvariants() {
     invariants.switchOn();
-    return this;
   }
 
   /**

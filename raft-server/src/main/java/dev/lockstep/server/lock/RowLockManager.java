@@ -109,13 +109,6 @@ public final class RowLockManager {
     }
   }
 
-  /** Returns those of the locks that the owner does not have. */
-  public List<Lock> notHeld(LockOwner owner, List<Lock> locks) {
-    synchronized (monitor) {
-      return locks.stream().filter(lock -> !owner.locks.contains(lock)).toList();
-    }
-  }
-
   /** Whether the owner would have to wait for another transaction to get these row locks. */
   public boolean isTaken(LockOwner owner, List<Lock> rows) {
     synchronized (monitor) {

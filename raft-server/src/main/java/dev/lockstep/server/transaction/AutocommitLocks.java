@@ -95,7 +95,8 @@ public final class AutocommitLocks implements AutoCloseable {
 
   private Footprint footprint() throws SQLException {
     Footprint predicted =
-        Footprint.of(StepRanges.of(command.get().statements(), context::rangesOf));
+        Footprint.of(
+            StepRanges.of(command.get().statements(), context::rangesOf), context.analyzer);
     LockingClauses locking = clauses.get();
     return locking.isEmpty() ? predicted : predicted.with(locking.among(predicted.reads()));
   }

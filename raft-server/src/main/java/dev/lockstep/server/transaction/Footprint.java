@@ -5,8 +5,13 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.MigratedTables;
+import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
+import dev.lockstep.sql.syntax.text.Words;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,12 +24,12 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
   private static final int RANGES_MAX = 1_024;
 
   /** Predicts the footprint of an autocommit write. */
-  static Footprint of(StepRanges write) {
+  static Footprint of(StepRanges write, StatementAnalyzer analyzer) throws SQLException {
     if (write.statements().stream().anyMatch(Footprint::isVacuum)) {
       // Locks name their rows by rowids, which VACUUM may change.
       return new Footprint(List.of(), List.of(KeyRange.EVERYTHING));
     } else if (ScriptContext.containsDefinition(write.statements())) {
-      return ofMigration(write.statements().stream());
+      return ofMigration(write.statements(), analyzer);
     }
     List<KeyRange> reads = new ArrayList<>(write.reads());
     List<KeyRange> changes = new ArrayList<>();
@@ -44,19 +49,50 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
   }
 
   /** Returns the footprint of a transaction's commit. */
-  static Footprint of(ExecutedSteps steps) {
+  static Footprint of(ExecutedSteps steps, StatementAnalyzer analyzer) throws SQLException {
     return steps.definesSchema()
-        ? ofMigration(steps.list().stream().flatMap(step -> step.step.statements().stream()))
+        ? ofMigration(
+            steps.list().stream().flatMap(step -> step.step.statements().stream()).toList(),
+            analyzer)
         : new Footprint(steps.reads(), steps.changes());
   }
 
-  /** No ranges are known after DDL, so each name in a write counts as a table. */
-  private static Footprint ofMigration(Stream<StatementCommand> statements) {
-    Stream<String> writes =
-        statements
+  /**
+   * No ranges are known after DDL. So each name in a write counts as a table, and so does whatever
+   * views, triggers and cascades lead to.
+   */
+  private static Footprint ofMigration(
+      List<StatementCommand> statements, StatementAnalyzer analyzer) throws SQLException {
+    List<String> writes =
+        statements.stream()
             .filter(statement -> statement.kind() == StatementCommand.Kind.CHANGE)
-            .map(statement -> statement.call().sql());
-    return new Footprint(List.of(), tablesNamedIn(writes));
+            .flatMap(Footprint::textsOf)
+            .distinct()
+            .toList();
+    if (writes.isEmpty()) {
+      return NONE;
+    }
+    MigratedTables reached = analyzer.migratedTables(analyzer.schemaVersion());
+    if (reached == null) {
+      return new Footprint(List.of(), List.of(KeyRange.EVERYTHING));
+    }
+    writes.forEach(reached::add);
+    statements.stream()
+        .filter(Footprint::createsTrigger)
+        .forEach(trigger -> reached.add(trigger.call().sql()));
+    Stream<KeyRange> tables = reached.changed().stream().map(KeyRange::wholeTable);
+    return new Footprint(
+        List.of(), Stream.concat(tablesNamedIn(writes.stream()).stream(), tables).toList());
+  }
+
+  private static Stream<String> textsOf(StatementCommand statement) {
+    String sql = statement.call().sql();
+    return statement.isProgram() ? RoutineProgram.textsIn(sql).stream() : Stream.of(sql);
+  }
+
+  private static boolean createsTrigger(StatementCommand statement) {
+    return statement.kind() == StatementCommand.Kind.DEFINITION
+        && Words.of(statement.call().sql()).are(0, "CREATE", "TRIGGER");
   }
 
   /** Returns a whole table for each name in the texts. */

@@ -212,7 +212,8 @@ final class RowLocks {
     if (hasWaited && claims.isEmpty()) {
       return;
     }
-    Footprint footprint = (hasWaited ? Footprint.NONE : Footprint.of(steps)).with(claims());
+    Footprint footprint =
+        (hasWaited ? Footprint.NONE : Footprint.of(steps, context.analyzer)).with(claims());
     ProposedWrites.Write write = context.proposed.begin(LockOwner.Role.BYPASS, () -> footprint);
     ProposedWrites.Write former;
     synchronized (this) {

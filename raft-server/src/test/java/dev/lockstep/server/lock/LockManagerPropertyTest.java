@@ -22,8 +22,7 @@ final class LockManagerPropertyTest {
           LockMode.ROW);
 
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager =
-      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
+  private final LockManager manager = LockManagerTest.checkedManager(clock);
   private final Map<LockOwner, LockRequest> requests = new LinkedHashMap<>();
   private long lastId;
 

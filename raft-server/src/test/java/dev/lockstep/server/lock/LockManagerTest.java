@@ -18,11 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The lock manager alone. Its ranges are whole tables, which stand for rows here. */
 final class LockManagerTest {
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager =
-      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
+  private final LockManager manager = checkedManager(clock);
   private final LockOwner alice = new LockOwner(1);
   private final LockOwner bob = new LockOwner(2);
   private final LockOwner carol = new LockOwner(3);
+
+  static LockManager checkedManager(ManualAlarm clock) {
+    LockManager manager = new LockManager(clock::nanoTime, clock, 50, 1_000);
+    manager.checkInvariants();
+    return manager;
+  }
 
   static Lock lock(LockMode mode, String name) {
     return new Lock(mode, KeyRange.wholeTable(name), mode == LockMode.ROW ? name : null);

@@ -26,8 +26,7 @@ final class RowLocksPropertyTest {
           LockMode.WRITER);
 
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager =
-      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
+  private final LockManager manager = LockManagerTest.checkedManager(clock);
   private final List<LockOwner> owners = new ArrayList<>();
   private long lastId;
 

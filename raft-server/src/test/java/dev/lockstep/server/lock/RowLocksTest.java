@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The row locks of READ COMMITTED in the lock manager. Whole tables stand for rows here. */
 final class RowLocksTest {
   private final ManualAlarm clock = new ManualAlarm();
-  private final LockManager manager =
-      new LockManager(clock::nanoTime, clock, 50, 1_000).checkingInvariants();
+  private final LockManager manager = LockManagerTest.checkedManager(clock);
   private final LockOwner alice = new LockOwner(1, Role.READ_COMMITTED);
   private final LockOwner bob = new LockOwner(2, Role.READ_COMMITTED);
   private final LockOwner carol = new LockOwner(3, Role.READ_COMMITTED);

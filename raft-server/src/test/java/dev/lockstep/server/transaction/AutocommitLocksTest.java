@@ -11,6 +11,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.transaction.AutocommitLocks.Manner;
 import dev.lockstep.server.transaction.AutocommitLocks.Next;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -82,6 +83,21 @@ final class AutocommitLocksTest extends TransactionFixture {
       })
   void writeThatCannotPickTheLockedRowIsProposed(String sql) throws Exception {
     assertThat(nextOf(sql)).isEqualTo(Next.Step.PROPOSE);
+  }
+
+  @Test
+  void migrationBreaksTheLocksThatItsTriggerMayMeet() throws Exception {
+    ExecuteCommand migration =
+        TestReplica.execute(
+            bob, cluster.nextSequence(bob), "CREATE TABLE other (a)", "UPDATE queue SET n = 7");
+    StepRanges ranges =
+        StepRanges.of(migration.statements(), cluster.registry().context()::rangesOf);
+
+    Footprint footprint = Footprint.of(ranges, cluster.registry().context().analyzer);
+
+    assertThat(footprint.changes())
+        .contains(KeyRange.wholeTable("job"))
+        .doesNotContain(KeyRange.wholeTable("attempt"), KeyRange.EVERYTHING);
   }
 
   @Test

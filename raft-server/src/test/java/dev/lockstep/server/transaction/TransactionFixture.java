@@ -44,6 +44,7 @@ abstract class TransactionFixture {
 
   final void open(Path place, TransactionOptions options) {
     cluster = new LeaderAndFollower(place, options);
+    cluster.registry().context().locks.checkInvariants();
     cluster.apply(
         new RaiseFormat(
             TestReplica.DATABASE,

@@ -39,6 +39,12 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
         CREATE VIEW tagged (label, b, a) AS
           SELECT t.name, p.b, p.a FROM tag t JOIN (SELECT * FROM pair) p ON p.a = t.name;
         CREATE VIEW totals AS SELECT item AS id, count(*) AS n FROM line GROUP BY item;
+        CREATE TABLE entry (id INT PRIMARY KEY, n INT);
+        CREATE FUNCTION enter() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+          INSERT INTO job VALUES (NEW.n, 0)
+            ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5;
+          RETURN NEW; END $$;
+        CREATE TRIGGER entering BEFORE INSERT ON entry FOR EACH ROW EXECUTE FUNCTION enter();
         CREATE PROCEDURE keep_job() LANGUAGE plpgsql AS $$ BEGIN INSERT INTO job VALUES (1, 0)
           ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5; END $$
         """);
@@ -50,6 +56,7 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
         auto,
         """
         DELETE FROM reply; DELETE FROM person; DELETE FROM booking; DELETE FROM guest;
+        DELETE FROM entry; INSERT INTO label (name) VALUES ('z');
         INSERT INTO person VALUES (1, 'Ann', 1, true, 0), (2, 'Bob', 2, true, 0),
           (3, 'Cy', 3, true, 0);
         INSERT INTO reply VALUES (2, 2), (3, 3); INSERT INTO booking VALUES (1, '[1,5)', 0)
@@ -65,7 +72,10 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
           INSERT INTO tag VALUES ('a', 1), ('c', 1) ON CONFLICT (name) DO UPDATE SET n = 1 WHERE tag.n > 5 | UPDATE tag SET n = 2 WHERE name = 'a' | 1
           INSERT INTO item AS i SELECT id, 0 FROM item WHERE id < 200 ON CONFLICT (id) DO UPDATE SET n = 1 WHERE i.id = 1 | UPDATE item SET n = 2 WHERE id = 199 | 1
           INSERT INTO watched VALUES (1, 0) ON CONFLICT (id) DO UPDATE SET n = 0 WHERE watched.n < 0 | DELETE FROM watched | 1
-          INSERT INTO label (name) VALUES ('a'), ('b') ON CONFLICT (name) DO UPDATE SET name = 'c' WHERE label.id < 0 | INSERT INTO label (name) VALUES ('a') | 23505
+          INSERT INTO label (name) VALUES ('a'), ('z') ON CONFLICT (name) DO UPDATE SET name = 'c' WHERE label.id < 0 | DELETE FROM label WHERE name = 'z' | 1
+          INSERT INTO label (name) VALUES ('z') ON CONFLICT (name) DO UPDATE SET name = 'c' WHERE label.id < 0 | DELETE FROM label | 1
+          INSERT INTO entry VALUES (1, 1)                 | UPDATE job SET priority = 6                       | 1
+          WITH kept AS (INSERT INTO job VALUES (1, 0) ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5 RETURNING id) SELECT count(*) FROM kept | UPDATE job SET priority = 6 | 1
           INSERT INTO person VALUES (9, 'ANN') ON CONFLICT (lower(mail)) DO UPDATE SET n = 1 WHERE person.n > 5 | UPDATE person SET n = 2 WHERE id = 1 | 1
           SELECT v.n FROM job JOIN items v ON v.id = job.id FOR UPDATE | UPDATE item SET n = 0 WHERE id = 1 | 1
           SELECT v.n FROM job JOIN items v USING (id) FOR SHARE OF v | UPDATE item SET n = 0 WHERE id = 1 | 1
