@@ -1,5 +1,6 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.server.transaction.StepRequest;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
@@ -41,12 +42,9 @@ final class LockingWriteSteps {
    * result if the subquery fails.
    */
   static StepOutcome take(
-      StatementCommand write,
-      RowLock lock,
-      RowChoice choice,
-      SerialInserts serial,
-      ActiveTransaction transaction)
+      StepRequest request, RowLock lock, SerialInserts serial, ActiveTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    StatementCommand write = request.statements().getFirst();
     if (write.call().parameterRows().size() > 1) {
       throw new RefusedException(
           Failures.statement(
@@ -55,29 +53,18 @@ final class LockingWriteSteps {
     Object[] given = write.call().parameterRows().get(0);
     StatementCall subquery =
         call(lock.query(Map.of()), Arrays.copyOf(given, lock.write().queryParameterCount()));
-    StepOutcome locked =
-        transaction
-            .statements()
-            .stepLocking(
-                new StatementCommand(
-                        subquery,
-                        StatementCommand.Kind.QUERY,
-                        StatementCommand.Rows.RESULT,
-                        0,
-                        write.session())
-                    .withPlain(write.plain()),
-                lock,
-                choice);
+    StatementCommand query =
+        new StatementCommand(subquery, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, 0, write.session())
+            .withPlain(write.plain());
+    StepOutcome locked = transaction.statements().run(request.with(List.of(query), request.form(), request.choice()));
     if (!(locked instanceof Recorded)
         || !(locked.result() instanceof CommandResult.Executed executed)) {
       return locked;
     }
     StepOutcome result = null;
     try {
-      result =
-          transaction
-              .statements()
-              .step(List.of(withRows(write, lock, serial, executed.results().get(0).rows())));
+      StatementCommand ofRows = withRows(write, lock, serial, executed.results().get(0).rows());
+      result = transaction.statements().run(request.with(List.of(ofRows), new StepRequest.Plain(), new RowChoice(List.of())));
       return result;
     } finally {
       if (!(result instanceof Recorded)) {

@@ -1,5 +1,7 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.server.transaction.StepRequest;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -97,7 +99,7 @@ final class StepAttempts {
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
-    active.statements().expectText(execute.calls().get(0).sql());
+    
     Plan plan;
     try {
       plan = planner.plan(execute, earlyPlan, transaction);
@@ -106,7 +108,7 @@ final class StepAttempts {
         // The error is recorded as a query, so it needs the read index like any first query.
         refresh(request, interrupt, NodeValueRule.PLACEHOLDER, active);
       }
-      Optional<StepOutcome> refusal = refusal(e, active);
+      Optional<StepOutcome> refusal = refusal(e, execute, active);
       if (refusal.isPresent()) {
         return refusal.get() instanceof Recorded recorded
             ? new ServerMessage.Stepped(transaction.receipt(recorded.seen(), 0), null, e.failure())
@@ -186,7 +188,7 @@ final class StepAttempts {
             ? planner.keyed(plan, commands, reservedKey, serial, active.schema())
             : null;
     RowChoice choice = new RowChoice(List.of());
-    StepOutcome result = run(plan, commands, serial, keyed, choice, active);
+    StepOutcome result = run(execute, plan, commands, serial, keyed, choice, active);
     uses.noteResult(result, commands);
     long index = active.seenIndex();
     if (result instanceof NoRoom) {
@@ -267,7 +269,7 @@ final class StepAttempts {
   boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
-    active.statements().expectText(execute.calls().get(0).sql());
+    
     StepOutcome result;
     long firstKey = 0;
     boolean isPlaceholder = false;
@@ -293,12 +295,12 @@ final class StepAttempts {
       KeyedStep keyed =
           given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
       firstKey = keyed == null ? 0 : given;
-      result = run(plan, commands, serial, keyed, new RowChoice(step.lockedRows()), active);
+      result = run(execute, plan, commands, serial, keyed, new RowChoice(step.lockedRows()), active);
       uses.noteResult(result, commands);
     } catch (RefusedException e) {
       // The replayed request was rejected. The replay is still valid if the original request failed
       // with the same error.
-      Optional<StepOutcome> refusal = refusal(e, active);
+      Optional<StepOutcome> refusal = refusal(e, execute, active);
       if (refusal.isEmpty()) {
         return false;
       }
@@ -351,7 +353,7 @@ final class StepAttempts {
     if (!plan.joinsSystemTables()) {
       return executed;
     }
-    StepOutcome placeholder = active.statements().step(NodeValueRule.PLACEHOLDER);
+    StepOutcome placeholder = active.statements().run(StepRequest.of(NodeValueRule.PLACEHOLDER));
     if (placeholder instanceof NoRoom) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
@@ -368,7 +370,7 @@ final class StepAttempts {
    *
    * @return empty if the error does not depend on the schema, or no longer occurs
    */
-  private static Optional<StepOutcome> refusal(RefusedException refused, ActiveTransaction active)
+  private static Optional<StepOutcome> refusal(RefusedException refused, Execute execute, ActiveTransaction active)
       throws TransactionLostException, LockWaitException {
     String probe = refused.probe();
     if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
@@ -377,14 +379,13 @@ final class StepAttempts {
     StepOutcome result =
         active
             .statements()
-            .stepIfFailing(List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)));
+            .run(StepRequest.of(List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)), new StepRequest.IfFailing(), execute.calls().getFirst().sql()));
     return result.result() instanceof CommandResult.Executed
         ? Optional.empty()
         : Optional.of(result);
   }
 
-  private StepOutcome run(
-      Plan plan,
+  private StepOutcome run(Execute execute, Plan plan,
       List<StatementCommand> commands,
       SerialInserts serial,
       KeyedStep keyed,
@@ -392,28 +393,21 @@ final class StepAttempts {
       ActiveTransaction active)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, active);
-    active.statements().expect(plan.cost(database.queries()));
-    if (plan.statements().stream().anyMatch(each -> each.analyzed().emptiesTable())) {
-      active.statements().expectEmptying();
-    }
     RowLock lock = plan.rowLock();
-    if (lock == null) {
-      active.statements().expectChoice(choice);
-    }
-    StepOutcome result;
-    if (lock == null && keyed == null && sharesLock(plan)) {
-      RowLock shared =
-          commands.size() == 1 && !active.isConfinedToSnapshot()
-              ? plan.statements().get(0).analyzed().sharedRows()
-              : null;
-      result = active.statements().stepSharing(commands, shared, choice);
-    } else if (lock == null) {
-      result = keyed == null ? active.statements().step(commands) : active.statements().step(keyed);
-    } else if (lock.write() == null) {
-      result = active.statements().stepLocking(commands.get(0), lock, choice);
-    } else {
-      result = LockingWriteSteps.take(commands.get(0), lock, choice, serial, active);
-    }
+    StepRequest request =
+        new StepRequest(
+            commands,
+            formOf(plan, commands, keyed, active),
+            execute.calls().getFirst().sql(),
+            plan.cost(database.queries()),
+            plan.routineLocks(),
+            choice,
+            plan.has(Op.SetDeferred.class),
+            plan.statements().stream().anyMatch(each -> each.analyzed().emptiesTable()));
+    StepOutcome result =
+        lock != null && lock.write() != null
+            ? LockingWriteSteps.take(request, lock, serial, active)
+            : active.statements().run(request);
     if ((lock != null || keyed != null) && plan.statements().get(0).analyzed().sharesLock()) {
       active.statements().claimReads(commands);
     }
@@ -424,6 +418,19 @@ final class StepAttempts {
       active.statements().keepLastStepFromReplicas();
     }
     return result;
+  }
+
+  private static StepRequest.Form formOf(
+      Plan plan, List<StatementCommand> commands, KeyedStep keyed, ActiveTransaction active) {
+    if (plan.rowLock() != null) {
+      return new StepRequest.Locking(plan.rowLock());
+    } else if (keyed != null) {
+      return new StepRequest.Keyed(keyed);
+    } else if (!sharesLock(plan)) {
+      return new StepRequest.Plain();
+    }
+    boolean namesRows = commands.size() == 1 && !active.isConfinedToSnapshot();
+    return new StepRequest.Sharing(namesRows ? plan.statements().getFirst().analyzed().sharedRows() : null);
   }
 
   /**

@@ -89,18 +89,13 @@ final class StepPlanner {
     } else if (plan.guard() != 0) {
       schema.plan(analyzer, translator, version, translationOf(plan));
     }
-    Map<String, RowLock> locks = plan.routineLocks();
-    transaction.active().statements().expectLocks(locks);
-    if (!locks.isEmpty()) {
+    if (!plan.routineLocks().isEmpty()) {
       transaction.noteRowLockRequest();
     }
     transaction.writes().add(analyses, permissions);
     transaction.lastPlan = plan;
     if (transaction.deferring != null || plan.has(Op.OnDeferred.class)) {
       transaction.deferring = execute;
-    }
-    if (plan.has(Op.SetDeferred.class)) {
-      transaction.active().statements().expectHiddenEffects();
     }
     return plan;
   }

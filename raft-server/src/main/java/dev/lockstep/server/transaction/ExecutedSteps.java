@@ -77,9 +77,9 @@ final class ExecutedSteps {
   }
 
 
-  /** Names the text that the client has sent for the next step. */
+  /** Names the client's text for the next step; null if it is unknown. */
   void expect(String sql) {
-    clientSql = clientTexts.computeIfAbsent(sql, first -> sql);
+    clientSql = sql == null ? null : clientTexts.computeIfAbsent(sql, first -> sql);
   }
 
   /**

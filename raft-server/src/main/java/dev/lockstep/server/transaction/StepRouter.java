@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Admits each step of an {@link ActiveTransaction}, checks it against the size limits, and runs it
- * in the cheapest {@link Workspace} that will do. Has one method for each kind of step. Confined to
+ * in the cheapest {@link Workspace} that will do. Confined to
  * the thread that runs the transaction.
  */
 public final class StepRouter {
@@ -67,12 +67,8 @@ public final class StepRouter {
    */
   private Supplier<RowSink> sinks;
 
-  private StepCost cost = StepCost.NONE;
 
-  /** The row locks of the routines that the next step may run, by the SQL that takes them. */
-  private Map<String, RowLock> routineLocks = Map.of();
 
-  private RowChoice routineChoice = new RowChoice(List.of());
 
   StepRouter(
       TransactionContext context,
@@ -109,29 +105,15 @@ public final class StepRouter {
     priority.follow(previous.priority);
   }
 
-  /** Records the estimated cost of the statements that the transaction will run next. */
-  public void expect(StepCost next) {
-    cost = next;
-    committer.note(next);
-    if (next.mayHang()) {
+  private void note(StepCost cost) {
+    committer.note(cost);
+    if (cost.mayHang()) {
       longWork.noteMayHang();
     }
   }
 
-  /** Makes all later steps see the next one, whose effects no key range describes. */
-  public void expectHiddenEffects() {
-    session.becomeLong(LongReason.HIDDEN_EFFECTS);
-  }
 
-  /** Makes the commit run the statements again, because the next one must leave no row of others. */
-  public void expectEmptying() {
-    session.becomeScript();
-  }
 
-  /** Names the text that the client has sent for the next step, for reports of conflicts. */
-  public void expectText(String sql) {
-    steps.expect(sql);
-  }
 
   /** Describes a step as the cause of a conflict, or returns null if it has not run. */
   public Conflict conflictAt(int position) {
@@ -139,21 +121,11 @@ public final class StepRouter {
     return position < all.size() ? steps.conflictOf(all.get(position)) : null;
   }
 
-  /** Records the row locks of the routines that the transaction will run next, by their SQL. */
-  public void expectLocks(Map<String, RowLock> next) {
-    routineLocks = next;
-    routineChoice = new RowChoice(List.of());
-  }
 
-  /** Names the record of the rows that SKIP LOCKED takes in those routines. */
-  public void expectChoice(RowChoice next) {
-    routineChoice = next;
-  }
 
   void endRequest() {
-    routineLocks = Map.of();
     steps.schema.forgetPlanned();
-    cost = StepCost.NONE;
+    steps.expect(null);
   }
 
   /**
@@ -181,43 +153,46 @@ public final class StepRouter {
   }
 
   /**
-   * Runs the statements of a step (one request of the transaction) atomically. If a statement
-   * fails, the result holds the error and the transaction stays open.
+   * Runs a step. If a statement fails, the result holds the error and the transaction stays open.
    *
    * @throws TransactionLostException if data that the transaction read has changed, the transaction
    *     has timed out, or this node is no longer the leader
    */
-  public StepOutcome step(List<StatementCommand> statements)
-      throws TransactionLostException, LockWaitException {
-    if (savepoints.accepts(statements)) {
-      // Skip admission, so that the first statement on data decides the transaction's profile.
-      state.check();
-      return stepIfItFits(statements, false, savepoints::record);
-    }
-    return step(statements, false, this::route);
-  }
-
-  /**
-   * Runs a query that is expected to fail, for example because a table is missing. A failure is
-   * recorded in the transaction, so that the commit can check that the error still occurs. A
-   * successful query is not recorded.
-   */
-  public StepOutcome stepIfFailing(List<StatementCommand> query)
-      throws TransactionLostException, LockWaitException {
-    return step(query, true, this::route);
-  }
-
-  /**
-   * Runs an INSERT as the transaction's next request. The leader allocates the generated keys
-   * instead of SQLite, so that concurrent transactions get different keys.
-   */
-  public StepOutcome step(KeyedStep insert) throws TransactionLostException, LockWaitException {
+  public StepOutcome run(StepRequest request) throws TransactionLostException, LockWaitException {
     state.check();
+    steps.expect(request.clientSql());
+    note(request.cost());
+    if (request.defersTriggers()) {
+      session.becomeLong(LongReason.HIDDEN_EFFECTS);
+    }
+    if (request.emptiesTable()) {
+      session.becomeScript();
+    }
+    return switch (request.form()) {
+      case StepRequest.Plain _, StepRequest.IfFailing _ -> runPlain(request);
+      case StepRequest.Keyed(KeyedStep insert) -> runKeyed(request, insert);
+      case StepRequest.Locking(RowLock lock) -> runLocking(request, lock);
+      case StepRequest.Sharing(RowLock rows) -> runSharing(request, rows);
+    };
+  }
+
+  private StepOutcome runPlain(StepRequest request)
+      throws TransactionLostException, LockWaitException {
+    if (savepoints.accepts(request.statements())) {
+      // Skip admission, so that the first statement on data decides the transaction's profile.
+      return runIfItFits(request, request.statements(), savepoints::record);
+    }
+    admit(request.statements());
+    return runIfItFits(request, request.statements(), step -> route(request, step));
+  }
+
+  private StepOutcome runKeyed(StepRequest request, KeyedStep insert)
+      throws TransactionLostException, LockWaitException {
     // The profile must not depend on whether the INSERT draws its key.
-    locks.admit(insert.withoutKeys().get(0).call().sql());
-    return stepIfItFits(
+    admit(insert.withoutKeys());
+    return runIfItFits(
+        request,
         insert.atItsLargest(),
-        false,
         step -> {
           StepRanges withoutKeys = session.ranges.analyse(insert.withoutKeys());
           WriterStep work =
@@ -227,64 +202,55 @@ public final class StepRouter {
           boolean isBlind = Postponement.isBlind(step);
           postponement.setBlindInsert(isBlind);
           try {
-            StepOutcome outcome = withRoutineLocks(step, work);
+            StepOutcome outcome = withRoutineLocks(request, step, work);
             boolean wasDiscarded = isBlind && !postponement.isBlindInsert();
-            return wasDiscarded ? withRoutineLocks(step, work) : outcome;
+            return wasDiscarded ? withRoutineLocks(request, step, work) : outcome;
           } finally {
             postponement.setBlindInsert(false);
           }
         });
   }
 
-  /**
-   * Runs a FOR UPDATE query as the transaction's next request, and locks the rows that it returns.
-   */
-  public StepOutcome stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
+  private StepOutcome runLocking(StepRequest request, RowLock lock)
       throws TransactionLostException, LockWaitException {
     priority.noteWrite();
     LockingStep locking = new LockingStep(context, steps, locks, session, lock);
     StepOutcome result;
     try {
+      admit(request.statements());
       result =
-          step(
-              List.of(query),
-              false,
+          runIfItFits(
+              request,
+              request.statements(),
               step -> {
                 locking.loadTables();
                 locks.rows.prepare();
                 NewStep small =
-                    new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
+                    new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), step.cost());
                 return onWriter(
-                    small, (workspace, current) -> locking.run(workspace, current, choice));
+                    small, (workspace, current) -> locking.run(workspace, current, request.choice()));
               });
     } catch (LockWaitException wait) {
       throw wait.withTimeout(lock.timeoutMillis());
     }
-
     if (result instanceof Recorded) {
       steps.noteLocking();
     }
     return result;
   }
 
-  /**
-   * Runs a request with FOR SHARE or LOCK TABLE. Unless it locks its rows, the commit certifies all
-   * queries.
-   *
-   * @param rows the rows of a single query, or null if they are unknown
-   */
   @SuppressWarnings("ReferenceEquality")
-  public StepOutcome stepSharing(List<StatementCommand> statements, RowLock rows, RowChoice choice)
+  private StepOutcome runSharing(StepRequest request, RowLock rows)
       throws TransactionLostException, LockWaitException {
     if (rows != null && locks.rows.isReadCommitted() && !steps.definesSchema()) {
-      StepOutcome outcome = stepLocking(statements.get(0), rows, choice);
+      StepOutcome outcome = runLocking(request, rows);
       // A query that is too large for row locks runs without them.
       if (!(outcome instanceof Unrecorded) || outcome == CANCELLED) {
         return outcome;
       }
     }
-    claimReads(statements);
-    return step(statements);
+    claimReads(request.statements());
+    return runPlain(request);
   }
 
   /** Makes certification stand in for the locks of a FOR SHARE that cannot name its rows. */
@@ -326,15 +292,11 @@ public final class StepRouter {
         throws TransactionLostException, LockWaitException, Interrupted, SQLException;
   }
 
-  private StepOutcome step(List<StatementCommand> statements, boolean ifFailing, Runner runner)
-      throws TransactionLostException, LockWaitException {
-    state.check();
-    locks.admit(statements.get(0).call().sql());
-    return stepIfItFits(statements, ifFailing, runner);
+  private void admit(List<StatementCommand> statements) throws LockWaitException {
+    locks.admit(statements.getFirst().call().sql());
   }
 
-  private StepOutcome stepIfItFits(
-      List<StatementCommand> statements, boolean ifFailing, Runner runner)
+  private StepOutcome runIfItFits(StepRequest request, List<StatementCommand> statements, Runner runner)
       throws TransactionLostException, LockWaitException {
     int bytes;
     try {
@@ -350,7 +312,8 @@ public final class StepRouter {
     StepOutcome outcome;
     try {
       StepRanges ranges = rangesOf(statements);
-      NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), cost);
+      boolean ifFailing = request.form() instanceof StepRequest.IfFailing;
+ NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), request.cost());
       if (step.ranges().writes()) {
         locks.rows.prepare();
       }
@@ -377,10 +340,10 @@ public final class StepRouter {
   }
 
   /** Runs a step on a snapshot if possible, and otherwise on the write connection. */
-  private StepOutcome route(NewStep step)
+  private StepOutcome route(StepRequest request, NewStep step)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     if (!StepRanges.arePlainQueries(step.statements())) {
-      return withRoutineLocks(step, WriterWorkspace::run);
+      return withRoutineLocks(request, step, WriterWorkspace::run);
     }
     Workspace.Result result;
     if (!step.ifFailing() && session.listsRows()) {
@@ -394,8 +357,9 @@ public final class StepRouter {
   /**
    * Like {@link #onWriter}, but first locks the rows that the step's routines select FOR UPDATE.
    */
-  private StepOutcome withRoutineLocks(NewStep step, WriterStep work)
+  private StepOutcome withRoutineLocks(StepRequest request, NewStep step, WriterStep work)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    Map<String, RowLock> routineLocks = request.routineLocks();
     // A trial run would repeat a script's DDL, so certification alone protects its rows.
     if (routineLocks.isEmpty()
         || !step.ranges().writes()
@@ -408,7 +372,7 @@ public final class StepRouter {
     for (RowLock lock : routineLocks.values()) {
       finders.apply(lock).loadTables();
     }
-    LockingCall call = new LockingCall(locks, routineLocks, finders, routineChoice);
+    LockingCall call = new LockingCall(locks, routineLocks, finders, request.choice());
     return onWriter(step, (workspace, same) -> call.run(workspace, same, work));
   }
 
@@ -526,9 +490,10 @@ public final class StepRouter {
    * @param finalForm supplies the statements to run, once other writes are kept out
    */
   CommandResult tryOut(
-      List<StatementCommand> write, int schemaVersion, Supplier<List<StatementCommand>> finalForm)
+      List<StatementCommand> write, int schemaVersion, StepCost cost, Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
+    note(cost);
     longWork.noteAutocommit();
     session.becomeLong(LongReason.TRIAL);
     steps.schema.analysedUnder(schemaVersion);

@@ -36,6 +36,7 @@ public final class WriteTrial implements AutoCloseable {
 
   private final ActiveTransaction transaction;
   private final int schemaVersion;
+  private final StepCost cost;
   private ExecuteCommand command;
   private CommandResult result;
   private boolean proposed;
@@ -56,6 +57,7 @@ public final class WriteTrial implements AutoCloseable {
     this.context = transactions.context();
     this.command = command;
     this.schemaVersion = schemaVersion;
+    this.cost = cost;
     this.transaction =
         transactions.begin(
             new TransactionStart(
@@ -68,7 +70,7 @@ public final class WriteTrial implements AutoCloseable {
             LIMITS,
             hasLoop(command) ? BlockingBudget.LOOP_MILLIS : BlockingBudget.DEFAULT_MILLIS);
     transaction.beginRequest();
-    transaction.statements().expect(cost);
+    
     transaction.allow(timeoutMillis);
   }
 
@@ -116,8 +118,7 @@ public final class WriteTrial implements AutoCloseable {
         return transaction
             .statements()
             .tryOut(
-                original.statements(),
-                schemaVersion,
+                original.statements(), schemaVersion, cost,
                 () -> {
                   command = finish.apply(original);
                   return command.statements();

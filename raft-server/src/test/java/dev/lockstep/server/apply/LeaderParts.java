@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.transaction.StepRequest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ManualAlarm;
 import dev.lockstep.server.transaction.ActiveTransaction;
@@ -37,7 +38,7 @@ public final class LeaderParts implements ReplicaListener, AutoCloseable {
     try {
       transaction.beginRequest();
       transaction.refresh(statements, () -> false);
-      return transaction.statements().step(statements);
+      return transaction.statements().run(StepRequest.of(statements));
     } finally {
       transaction.endRequest();
     }

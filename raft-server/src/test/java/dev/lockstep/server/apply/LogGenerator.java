@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.transaction.StepRequest;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -776,8 +777,7 @@ final class LogGenerator implements AutoCloseable {
         boolean takesKeys = analyzed.size() == 1 && !transaction.definesSchema();
         counts.step(
             transaction
-                .statements()
-                .step(takesKeys ? withSerialKeys(analyzed.get(0), commands) : commands)
+                .statements().run(StepRequest.of(takesKeys ? withSerialKeys(analyzed.get(0), commands) : commands))
                 .result());
       }
     } catch (StatementException e) {

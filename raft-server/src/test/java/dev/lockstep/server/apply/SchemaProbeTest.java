@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.transaction.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -43,11 +44,10 @@ final class SchemaProbeTest {
     try {
       return transaction
           .provisional
-          .statements()
-          .stepIfFailing(
+          .statements().run(StepRequest.of(
               List.of(
                   new StatementCommand(
-                      new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)));
+                      new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)), new StepRequest.IfFailing()));
     } finally {
       transaction.provisional.endRequest();
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.transaction.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -105,7 +106,7 @@ public final class TestTransaction {
     return send(() ->
         note(
             List.of(query),
-            provisional.statements().stepLocking(query, locking.lock(), new RowChoice(List.of()))));
+            provisional.statements().run(StepRequest.of(List.of(query), new StepRequest.Locking(locking.lock())))));
   }
 
   public TestTransaction sendCommit() {
@@ -198,7 +199,7 @@ public final class TestTransaction {
   public CommandResult take(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
     provisional.refresh(statements, () -> false);
-    return note(statements, provisional.statements().step(statements));
+    return note(statements, provisional.statements().run(StepRequest.of(statements)));
   }
 
   private CommandResult note(List<StatementCommand> statements, StepOutcome result) {

@@ -31,7 +31,7 @@ final class BlindInsertsTest extends TransactionFixture {
     KeyedInsert insert =
         cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
     KeyedStep step = new KeyedStep(TestReplica.statement(sql, new Object[] {value}), insert, 0);
-    transaction.send(() -> transaction.provisional.statements().step(step).result());
+    transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step))).result());
     assertThat(transaction.waits()).isFalse();
     return transaction.answer();
   }

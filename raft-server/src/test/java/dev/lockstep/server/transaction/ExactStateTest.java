@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -69,8 +70,8 @@ final class ExactStateTest extends TransactionFixture {
     TestTransaction transaction = cluster.begin(alice);
     transaction
         .send(() -> {
-          transaction.provisional.statements().expect(RECURSIVE);
-          return transaction.take(List.of(TestReplica.statement(COUNT)));
+          StepRequest count = new StepRequest(List.of(TestReplica.statement(COUNT)), new StepRequest.Plain(), null, RECURSIVE, Map.of(), new RowChoice(List.of()), false, false);
+          return transaction.provisional.statements().run(count).result();
         })
         .answer();
     given("UPDATE bound SET n = 0");

@@ -154,7 +154,7 @@ final class OnlyReadingTest extends TransactionFixture {
         transaction.send(sql);
       } else if (sql.startsWith("EXPLAIN")) {
         transaction.provisional.refresh(query, () -> false);
-        transaction.send(() -> transaction.provisional.statements().stepIfFailing(query).result());
+        transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(query, new StepRequest.IfFailing())).result());
       } else {
         transaction.send(() -> transaction.take(query));
       }

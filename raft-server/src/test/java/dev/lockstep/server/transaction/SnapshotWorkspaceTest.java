@@ -180,7 +180,7 @@ final class SnapshotWorkspaceTest extends TransactionFixture {
   void queryWithoutAReadIndexMustHoldAtTheCommit() throws Exception {
     TestTransaction reader = begin(alice);
     reader.send(() ->
-        reader.provisional.statements().step(List.of(TestReplica.statement(balance(1)))).result());
+        reader.provisional.statements().run(StepRequest.of(List.of(TestReplica.statement(balance(1))))).result());
     given(TRANSFER);
 
     assertThat(reader.provisional.commitsAtOnce()).isFalse();

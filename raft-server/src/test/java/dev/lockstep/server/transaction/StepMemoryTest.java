@@ -225,8 +225,7 @@ final class StepMemoryTest {
     assertThatThrownBy(() ->
             transaction
                 .provisional
-                .statements()
-                .step(List.of(new StatementCommand(call, Kind.CHANGE))))
+                .statements().run(StepRequest.of(List.of(new StatementCommand(call, Kind.CHANGE)))))
         .isInstanceOfSatisfying(
             TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
     transaction.provisional.endRequest();

@@ -102,7 +102,7 @@ abstract class TransactionFixture {
     KeyedInsert insert =
         cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
     KeyedStep step = new KeyedStep(TestReplica.statement(sql, value), insert, 0);
-    transaction.send(() -> transaction.provisional.statements().step(step).result());
+    transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step))).result());
     return step;
   }
 

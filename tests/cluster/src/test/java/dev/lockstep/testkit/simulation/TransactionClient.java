@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.simulation;
 
+import dev.lockstep.server.transaction.StepRequest;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
@@ -305,7 +306,7 @@ final class TransactionClient {
       }
       Operation next = plan.get(done);
       request(() -> {
-        StepOutcome result = provisional.statements().step(List.of(next.statement()));
+        StepOutcome result = provisional.statements().run(StepRequest.of(List.of(next.statement())));
         script.add(new Step(List.of(next.statement()), digestOf(result)));
         seen.addAll(next.seenIn(result.result()));
         done++;
@@ -317,7 +318,7 @@ final class TransactionClient {
       List<StatementCommand> query = List.of(translation.apply(request.query()));
       request(() -> {
         if (request.isStep()) {
-          script.add(new Step(query, digestOf(provisional.statements().step(query))));
+          script.add(new Step(query, digestOf(provisional.statements().run(StepRequest.of(query)))));
         } else {
           provisional.statements().ask(query);
         }
@@ -382,7 +383,7 @@ final class TransactionClient {
       request(() -> {
         provisional.resume();
         for (Step step : script) {
-          if (!step.seen().equals(digestOf(provisional.statements().step(step.statements())))) {
+          if (!step.seen().equals(digestOf(provisional.statements().run(StepRequest.of(step.statements()))))) {
             provisional.rollback();
             conflicted();
             return;
