@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +45,7 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
           INSERT INTO job VALUES (NEW.n, 0)
             ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5;
           RETURN NEW; END $$;
-        CREATE TRIGGER entering BEFORE INSERT ON entry FOR EACH ROW EXECUTE FUNCTION enter();
+        CREATE TRIGGER entering AFTER INSERT ON entry FOR EACH ROW EXECUTE FUNCTION enter();
         CREATE PROCEDURE keep_job() LANGUAGE plpgsql AS $$ BEGIN INSERT INTO job VALUES (1, 0)
           ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5; END $$
         """);
@@ -202,6 +203,36 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
     holder.commit();
 
     assertThat(insert.get()).isEqualTo("30000");
+  }
+
+  @Test
+  void autocommitWritesThatPickTheirRowsLateFailNoTransaction() throws Exception {
+    run(begin(PLAIN), "SELECT 1 FROM item WHERE id = 300 FOR UPDATE");
+    List<Future<?>> writers = new ArrayList<>();
+    for (String row :
+        List.of(
+            "(SELECT 1 + floor(random() * 3)::int)",
+            "(SELECT id FROM item WHERE id <= 3 ORDER BY n, id LIMIT 1)")) {
+      Connection writer = connect(PLAIN);
+      writers.add(
+          threads.submit(() -> {
+            for (int i = 0; i < 30; i++) {
+              assertThat(run(writer, "UPDATE item SET n = n + 1 WHERE id = " + row)).isEqualTo("1");
+            }
+            return null;
+          }));
+    }
+    Connection counter = begin(PLAIN);
+    for (int i = 0; i < 30; i++) {
+      int n = Integer.parseInt(run(counter, "SELECT n FROM item WHERE id = 2 FOR UPDATE"));
+      run(counter, "UPDATE item SET n = " + (n + 1) + " WHERE id = 2");
+      counter.commit();
+    }
+    for (Future<?> writer : writers) {
+      writer.get();
+    }
+
+    assertThat(run(auto, "SELECT sum(n) FROM item WHERE id <= 3")).isEqualTo("120");
   }
 
   @Test
