@@ -61,6 +61,19 @@ final class OptionalFieldsTest {
   }
 
   @Test
+  void locksEndACommit() {
+    HeldLocks locks = new HeldLocks(List.of("a"));
+
+    assertThat(hex(new TransactionRequest.Commit(SessionId.NONE, 1, 2, locks)))
+        .isEqualTo(NO_SESSION + "0102" + "01" + "0161");
+  }
+
+  @Test
+  void pingCanNameATransaction() {
+    assertThat(hex(new ClientMessage.Ping(5))).isEqualTo("05");
+  }
+
+  @Test
   void settingsFollowTheByteOfReadOnly() {
     Execute write = execute(0, null, false, Map.of("a.b", "c"));
 

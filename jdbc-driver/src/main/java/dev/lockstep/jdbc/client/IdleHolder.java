@@ -1,8 +1,6 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.jdbc.cache.SqlTraits;
 import dev.lockstep.jdbc.error.DriverLog;
-import dev.lockstep.jdbc.error.DriverSqlState;
 import java.sql.SQLException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -117,15 +115,6 @@ final class IdleHolder {
       return true;
     } catch (SQLException e) {
       DriverLog.fine("the row locks of an idle transaction were not confirmed", e);
-      // A mere write can wait for its rows again, and may then give the same result.
-      if (DriverSqlState.LOCK_NOT_AVAILABLE.code().equals(e.getSQLState())
-          && holder.hasExecuted(SqlTraits::needsWriter)) {
-        holder.lostWhileIdle(
-            DriverSqlState.TRANSACTION_LOST.exception(
-                "could not serialize access: the leader was lost, and another transaction has"
-                    + " taken a locked row; run the transaction again",
-                e));
-      }
       if (holder.unreportedLoss() != null) {
         client.transactions().rollbackInBackground(holder);
       }

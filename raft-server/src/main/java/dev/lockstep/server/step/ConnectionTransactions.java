@@ -104,12 +104,11 @@ public final class ConnectionTransactions {
     if (early != null) {
       return early;
     }
-    if (!isPast(number) && execute.begin() != null && !execute.readOnly()) {
+    boolean beginsWriting = !isPast(number) && execute.begin() != null && !execute.readOnly();
+    if (beginsWriting) {
       // The previous transaction must not delay a handover that this one waits for.
       rollback();
       LeaderChangeWaits.await(database, request, true);
-    } else if (isWriting(number)) {
-      LeaderChangeWaits.await(database, request, false);
     }
     if (!begin(execute, foreignKeys)) {
       return Failures.notLeader(database.topology());
@@ -117,6 +116,8 @@ public final class ConnectionTransactions {
     if (readOnly.has(number)) {
       return readOnly.step(request, execute);
     }
+    // A handover that has begun since the wait above may have missed this transaction.
+    LeaderChangeWaits.await(database, request, beginsWriting);
     OpenTransaction transaction = latest;
     if (!isWriting(execute.transaction()) || transaction.over()) {
       return Failures.transactionLost(OpenTransaction.OVER);

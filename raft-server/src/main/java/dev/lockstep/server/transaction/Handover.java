@@ -7,7 +7,9 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,9 @@ public final class Handover {
   /** The number of planned changes that are under way. */
   private final AtomicInteger changes = new AtomicInteger();
 
+  /** When these changes stop waiting for open transactions. */
+  private volatile long drainedNanos;
+
   private volatile long notedNanos;
 
   Handover(
@@ -58,10 +63,11 @@ public final class Handover {
    * notes those that still have locks.
    */
   public void begin(ReplicatedLog log) {
-    changes.incrementAndGet();
-    long deadline = System.nanoTime() + DRAIN_NANOS_MAX;
-    while (open.stream().anyMatch(this::mayEndSoon)
-        && System.nanoTime() - deadline < 0
+    if (changes.getAndIncrement() == 0) {
+      drainedNanos = System.nanoTime() + DRAIN_NANOS_MAX;
+    }
+    while (mayAnyEndSoon()
+        && System.nanoTime() - drainedNanos < 0
         && !Thread.currentThread().isInterrupted()) {
       Blocking.run(() -> LockSupport.parkNanos(POLL_NANOS));
     }
@@ -76,10 +82,13 @@ public final class Handover {
     changes.decrementAndGet();
   }
 
-  /** A transaction that waits for a lock can only end after one that does not. */
-  private boolean mayEndSoon(ActiveTransaction transaction) {
-    TransactionView view = transaction.view(context.nanoTime.getAsLong());
-    return view.idleMillis() < PAUSE_MILLIS && view.waitsFor() == null;
+  private boolean mayAnyEndSoon() {
+    long now = context.nanoTime.getAsLong();
+    Map<Long, TransactionView> views = new HashMap<>();
+    open.forEach(each -> views.put(each.id(), each.view(now)));
+    // A waiter can only end after its blocker, which may have ended just now.
+    return views.values().stream()
+        .anyMatch(view -> view.idleMillis() < PAUSE_MILLIS && !views.containsKey(view.waitsFor()));
   }
 
   /** Notes the holders that have paused, in case this node fails. Call periodically. */

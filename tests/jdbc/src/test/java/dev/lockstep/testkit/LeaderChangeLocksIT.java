@@ -199,6 +199,40 @@ final class LeaderChangeLocksIT {
   }
 
   @Test
+  void holderThatReturnsTooLateLearnsOfIt() throws Exception {
+    Connection holder = connect(false, "");
+    run(holder, LOCK);
+
+    PausedClients.during(
+        List.of(holder),
+        () -> {
+          changeLeader("transfer");
+          run(connect(false, ""), LOCK);
+        });
+
+    assertThat(holder.isValid(0)).isFalse();
+    assertThatThrownBy(() -> run(holder, "SET lock_timeout = 1"))
+        .hasFieldOrPropertyWithValue("SQLState", "40001");
+  }
+
+  @Test
+  void holderKeepsItsRowWhileItWaitsForAnAdvisoryLock() throws Exception {
+    Connection other = connect(true, "");
+    run(other, "SELECT count(*) FROM pg_advisory_lock(1)");
+    Connection holder = connect(false, "");
+    run(holder, LOCK);
+    Future<?> waiting =
+        threads.submit(() -> run(holder, "SELECT count(*) FROM pg_advisory_xact_lock(1)"));
+
+    changeLeader("transfer");
+
+    assertThat(run(connect(false, ""), LOCK + " SKIP LOCKED")).isEqualTo(-1);
+    run(other, "SELECT count(*) FROM pg_advisory_unlock(1)");
+    waiting.get();
+    holder.commit();
+  }
+
+  @Test
   void holderThatCannotBeResumedLearnsOfIt() throws Exception {
     Connection holder = connect(false, "&failoverScriptSizeMax=1");
     run(holder, LOCK);

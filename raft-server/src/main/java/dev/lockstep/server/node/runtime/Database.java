@@ -429,11 +429,7 @@ public final class Database {
 
   /** Transfers the leadership, so that clients are redirected instead of disconnected. */
   private void transferLeadership() {
-    if (!log.status().leads()) {
-      return;
-    } else if (members.isAlone()) {
-      // There is no successor, but short transactions still end here.
-      transactions.handover().begin(log);
+    if (!log.status().leads() || members.isAlone()) {
       return;
     }
     CountDownLatch done = new CountDownLatch(1);
@@ -454,8 +450,9 @@ public final class Database {
     }
   }
 
-  /** Gives up the leadership, and answers all pending requests. */
+  /** Lets short transactions end, gives up the leadership, and answers all pending requests. */
   private void drain() {
+    transactions.handover().begin(log);
     prepareArchive();
     stopReconciler();
     transferLeadership();

@@ -4,6 +4,7 @@ import static dev.lockstep.testkit.isolation.Sql.outcome;
 import static dev.lockstep.testkit.isolation.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testkit.PausedClients;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -286,10 +287,14 @@ final class BrokenLocksIT extends RowLocksFixture {
     run(undisturbed, "SELECT * FROM note FOR UPDATE");
 
     String leader = cluster.awaitLeader(PATIENCE);
-    cluster.kill(leader);
     try {
-      withOnlyChild().commit();
-      run(auto, "INSERT INTO job VALUES (2, 1)");
+      PausedClients.during(
+          List.of(parent, worker),
+          () -> {
+            cluster.kill(leader);
+            withOnlyChild().commit();
+            run(auto, "INSERT INTO job VALUES (2, 1)");
+          });
 
       assertThat(outcome(parent, "commit")).isEqualTo("40001");
       assertThat(outcome(worker, "commit")).isEqualTo("40001");

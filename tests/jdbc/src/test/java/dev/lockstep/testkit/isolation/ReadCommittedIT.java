@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.jdbc.LockstepDataSource;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.PausedClients;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -520,15 +521,19 @@ final class ReadCommittedIT {
     ResultSet rows = reader.createStatement().executeQuery("SELECT n FROM item ORDER BY id");
 
     String leader = cluster.awaitLeader(PATIENCE);
-    cluster.kill(leader);
     try {
-      Connection rival = begin(READ_COMMITTED);
-      run(rival, RAISE);
-      assertThat(run(rival, READ)).isEqualTo("11");
-      run(rival, "UPDATE item SET n = n WHERE id = 2");
-      assertThat(run(rival, children)).isEqualTo("0");
-      run(rival, child);
-      rival.commit();
+      PausedClients.during(
+          List.of(invoice, parent),
+          () -> {
+            cluster.kill(leader);
+            Connection rival = begin(READ_COMMITTED);
+            run(rival, RAISE);
+            assertThat(run(rival, READ)).isEqualTo("11");
+            run(rival, "UPDATE item SET n = n WHERE id = 2");
+            assertThat(run(rival, children)).isEqualTo("0");
+            run(rival, child);
+            rival.commit();
+          });
 
       assertThat(outcome(invoice, "commit")).isEqualTo("40001");
       assertThat(outcome(parent, child)).isEqualTo("40001");

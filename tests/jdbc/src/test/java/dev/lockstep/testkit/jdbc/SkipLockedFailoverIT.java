@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.PausedClients;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -94,11 +95,14 @@ final class SkipLockedFailoverIT {
     assertThat(run(slow, take("job"))).containsExactly("1");
     assertThat(run(fast, take("job"))).containsExactly("2");
 
-    replaceLeader();
-    run(fast, "SELECT 1");
+    PausedClients.during(
+        List.of(slow),
+        () -> {
+          replaceLeader();
+          assertThat(run(clients.begin(), "SELECT id FROM job ORDER BY id FOR UPDATE SKIP LOCKED"))
+              .containsExactly("1", "3");
+        });
 
-    assertThat(run(clients.begin(), "SELECT id FROM job ORDER BY id FOR UPDATE SKIP LOCKED"))
-        .containsExactly("1", "3");
     assertThatThrownBy(() -> run(slow, "SELECT 1"))
         .hasFieldOrPropertyWithValue("SQLState", "40001");
     fast.commit();
