@@ -104,13 +104,20 @@ final class ClusterRestoreIT {
 
     try (Connection open =
             DriverManager.getConnection(cluster.jdbcUrl() + "?isolation=serializable");
-        Statement statement = open.createStatement()) {
+        Statement statement = open.createStatement();
+        Connection plain = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement insert = plain.createStatement()) {
+      plain.setAutoCommit(false);
+      insert.execute("INSERT INTO t SELECT 'from ' || v FROM t");
       open.setAutoCommit(false);
       assertThat(valueOf(statement)).isEqualTo("wrong");
       statement.execute("INSERT INTO t VALUES ('from the wrong value')");
 
       run(0, "restore", backup, "--into", node + "/shop", "--set-back");
 
+      assertThatThrownBy(plain::commit)
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
       assertThatThrownBy(open::commit)
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));

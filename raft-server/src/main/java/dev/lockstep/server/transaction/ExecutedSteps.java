@@ -71,6 +71,12 @@ final class ExecutedSteps {
   }
 
 
+  /** Frees the listed rows of all steps. */
+  void dropRows() {
+    steps.forEach(step -> step.listed = null);
+    size.freeHeap();
+  }
+
   /** Reserves memory beside that of the script, or returns false if the node has none left. */
   boolean reserveHeap(long bytes) {
     return size.addHeap(count, bytes);

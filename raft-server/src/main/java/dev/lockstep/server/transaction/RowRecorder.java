@@ -55,6 +55,7 @@ final class RowRecorder implements WriteObserver, AutoCloseable {
 
   private long heapBytesLeft;
   private long changesBefore;
+  private int storedRows;
   private boolean isComplete = true;
 
   /**
@@ -82,6 +83,8 @@ final class RowRecorder implements WriteObserver, AutoCloseable {
     if (isComplete && !table.startsWith(InternalTables.PREFIX)) {
       reports.add(new Report(type, table, rowid));
       take(ListedRows.ROW_HEAP_BYTES);
+      // So many rows of one execution get no locks, which leads to the script anyway.
+      isComplete &= type == Type.INSERT || ++storedRows <= RowLocks.ROWS_MAX;
     }
   }
 
@@ -103,6 +106,7 @@ final class RowRecorder implements WriteObserver, AutoCloseable {
   @Override
   public void beforeExecution() throws SQLException {
     reports.clear();
+    storedRows = 0;
     changesBefore = writer.totalChanges();
   }
 

@@ -106,8 +106,13 @@ final class ScriptSize {
   /** Counts the memory of listed rows, or returns false if there is no room for them. */
   boolean addHeap(int count, long more) {
     boolean fits = reserve(count, more);
-    rowBytes = fits ? rowBytes + more : 0;
+    rowBytes += fits ? more : 0;
     return fits;
+  }
+
+  /** Undoes all calls of {@link #addHeap}. */
+  void freeHeap() {
+    rowBytes = 0;
   }
 
   static StepOutcome tooLarge(String message) {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.command.Command;
@@ -312,6 +313,11 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   @Override
   public void fileReplaced(Path file) {
+    // No lock has protected their rows from a restore, and their first queries are no steps.
+    open.values().stream()
+        .filter(each -> each.start.isolation() == Isolation.READ_COMMITTED)
+        .forEach(each -> each.state().endUnlessCommitting(new TransactionLostException(
+            SqlState.SERIALIZATION_FAILURE, "could not serialize access: the database was restored")));
     context.applied.forget(context.replica.appliedIndex());
     context.readers.closeUnused(reader -> true);
   }

@@ -115,6 +115,11 @@ final class TransactionState {
     }
   }
 
+  /** Ends the transaction unless its commit is in the log. Never blocks. */
+  void endUnlessCommitting(TransactionLostException reason) {
+    endUnlessIn(Phase.COMMITTING, reason);
+  }
+
   private void endUnlessIn(Phase spared, TransactionLostException reason) {
     synchronized (this) {
       if (phase == Phase.ENDED || phase == spared) {

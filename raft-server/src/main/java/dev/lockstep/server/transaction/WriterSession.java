@@ -168,7 +168,7 @@ final class WriterSession {
     }
     listed = null;
     context.counters.count(Event.BECAME_SCRIPT);
-    steps.list().forEach(step -> step.listed = null);
+    steps.dropRows();
     if (steps.dataSteps() > 0 && (holdsListedRows || !holdsAllSteps())) {
       invalid = true;
       steps.limitValidAt(-1);
