@@ -1,12 +1,16 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.StatementRunner;
+import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.Stepping;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.syntax.text.Words;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -38,6 +42,15 @@ public final class TransactionKeys {
   /** Whether a step may have stored keys in any table. */
   private boolean hasOpaqueWrite;
 
+  /** The tables whose {@link #greatest} key was read after the last such step. */
+  private final Set<String> readTables = new HashSet<>(0);
+
+  /** The tables as the transaction sees them since its last DDL, or null. */
+  private Schema schema;
+
+  /** The version of the committed schema under which {@link #schema} was read. */
+  private int schemaVersion;
+
   private int stepsSeen;
 
   TransactionKeys(
@@ -54,10 +67,19 @@ public final class TransactionKeys {
   private void followSteps() {
     for (; stepsSeen < steps.count(); stepsSeen++) {
       ExecutedStep step = steps.list().get(stepsSeen);
+      List<StatementCommand> statements = step.step.statements();
+      if (ScriptContext.containsDefinition(statements)
+          || statements.get(0).kind() == StatementCommand.Kind.SAVEPOINT) {
+        schema = null;
+      }
       if (step.ranges == null) {
         continue;
       }
-      hasOpaqueWrite |= step.ranges.writes() && step.ranges.hasHiddenEffects();
+      if (step.ranges.writes() && step.ranges.hasHiddenEffects()) {
+        hasOpaqueWrite = true;
+        boolean isPlain = statements.size() == 1 && !statements.get(0).isProgram();
+        readTables.removeIf(table -> !isPlain || !isCounted(step, table));
+      }
       for (int i = 0; i < step.ranges.ranges().size(); i++) {
         StatementRanges ranges = step.ranges.ranges().get(i);
         if (ranges.parts() == null) {
@@ -71,11 +93,25 @@ public final class TransactionKeys {
 
   private void follow(ExecutedStep step, String sql, StatementRanges ranges) {
     for (String table : ranges.tablesWithNewKeys()) {
-      if (countedSteps.getOrDefault(table, -1) != step.position
-          || !StatementRunner.mayInsert(sql)) {
+      if (!isCounted(step, table) || !StatementRunner.mayInsert(sql)) {
         withUncountedKeys.add(table);
       }
     }
+  }
+
+  private boolean isCounted(ExecutedStep step, String table) {
+    return countedSteps.getOrDefault(table, -1) == step.position;
+  }
+
+  /** Returns the schema that the writer shows. Call there, with all steps in place. */
+  Schema schemaOn(Connection writer) throws SQLException {
+    followSteps();
+    int version = context.writer.schema().version();
+    if (schema == null || version != schemaVersion || !schema.isOf(writer)) {
+      schema = Schema.remembering(writer);
+      schemaVersion = version;
+    }
+    return schema;
   }
 
   /** Returns the key that the table's further keys must exceed. */
@@ -98,12 +134,13 @@ public final class TransactionKeys {
   /** Reads the {@link #floor} from the table if a step may have stored keys without showing them. */
   public void completeFloor(String table) throws TransactionLostException, LockWaitException {
     followSteps();
-    if (!hasOpaqueWrite && !withUncountedKeys.contains(table)) {
+    if (!withUncountedKeys.contains(table) && (!hasOpaqueWrite || readTables.contains(table))) {
       return;
     }
     try {
       greatest.merge(table, session.run(List.of(), () -> readGreatestKey(table)), Math::max);
       withUncountedKeys.remove(table);
+      readTables.add(table);
     } catch (Interrupted cancelled) {
       // The request's step is cancelled too, and reports that.
     }

@@ -2,7 +2,6 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.SchemaDescriber;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
@@ -60,7 +59,8 @@ public final class TransactionSchema {
   /** Like {@link StatementAnalyzer#serial}, after DDL in the transaction. */
   public SerialInsert serial(AnalyzedStatement insert)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
-    return inside(writer -> SerialInsert.of(insert.sql(), new Schema(writer.connection())));
+    return inside(
+        writer -> SerialInsert.of(insert.sql(), transaction.keys().schemaOn(writer.connection())));
   }
 
   /** Begins to plan a request, and returns the version of the committed schema at that time. */

@@ -32,7 +32,11 @@ public final class KeyDigests {
 
   /** Returns the checksum of a table, or 0 if it has none. */
   static int of(Table table, Schema schema) throws SQLException {
-    return read(schema.connection(), table.name).stream().findFirst().orElse(0);
+    if (!schema.keyDigests.containsKey(table.name)) {
+      int digest = read(schema.connection(), table.name).stream().findFirst().orElse(0);
+      schema.keyDigests.put(table.name, digest);
+    }
+    return schema.keyDigests.get(table.name);
   }
 
   private static Set<Integer> read(Connection connection, String table) throws SQLException {

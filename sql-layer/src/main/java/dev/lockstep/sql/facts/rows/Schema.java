@@ -58,12 +58,29 @@ public final class Schema {
   private final Map<String, Table> tables = new HashMap<>();
   private final Map<Integer, Tree> trees = new HashMap<>();
 
+  /** The {@link KeyDigests} that have been read, by table. */
+  final Map<String, Integer> keyDigests = new HashMap<>();
+
+  /** The results of queries with their arguments, or null if they are not remembered. */
+  private Map<List<Object>, List<Row>> answers;
+
   public Schema(Connection connection) throws SQLException {
     this.connection = connection;
     for (Row row : query("SELECT rootpage, tbl_name, name FROM sqlite_schema WHERE rootpage > 0")) {
       tableOfRoot.put(row.number(0), row.text(1));
       roots.put(row.text(2), row.number(0));
     }
+  }
+
+  /** Returns a schema that asks each question only once, for many statements on few tables. */
+  public static Schema remembering(Connection connection) throws SQLException {
+    Schema schema = new Schema(connection);
+    schema.answers = new HashMap<>();
+    return schema;
+  }
+
+  public boolean isOf(Connection other) {
+    return connection.equals(other);
   }
 
   Connection connection() {
@@ -294,6 +311,17 @@ public final class Schema {
   }
 
   List<Row> query(String sql, String... arguments) throws SQLException {
+    if (answers == null) {
+      return run(sql, arguments);
+    }
+    List<Object> question = List.of(sql, List.of(arguments));
+    if (!answers.containsKey(question)) {
+      answers.put(question, run(sql, arguments));
+    }
+    return answers.get(question);
+  }
+
+  private List<Row> run(String sql, String... arguments) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < arguments.length; i++) {
         statement.setString(i + 1, arguments[i]);
