@@ -7,6 +7,7 @@ import dev.lockstep.jdbc.error.DriverSqlState;
 import dev.lockstep.jdbc.result.ColumnFacts;
 import dev.lockstep.jdbc.result.DependentColumns;
 import dev.lockstep.jdbc.result.LockstepResultSetMetaData;
+import dev.lockstep.jdbc.session.DescribableText;
 import dev.lockstep.jdbc.text.ArgumentCasts;
 import dev.lockstep.jdbc.text.ParameterUses;
 import dev.lockstep.jdbc.text.SqlText;
@@ -390,7 +391,8 @@ class LockstepPreparedStatement extends ParameterSetters {
 
   private Described describe(int statement) throws SQLException {
     LockstepConnection connection = lockstepConnection();
-    return connection.client().describe(sql, statement, connection.isReadOnlyMode());
+    String text = DescribableText.of(sql, connection.isStandardMode());
+    return connection.client().describe(text, statement, connection.isReadOnlyMode());
   }
 
   @Override

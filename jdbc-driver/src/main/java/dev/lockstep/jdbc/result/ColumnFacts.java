@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.result;
 
 import dev.lockstep.jdbc.config.ConnectionProperty;
 import dev.lockstep.jdbc.metadata.TableName;
+import dev.lockstep.jdbc.session.DescribableText;
 import dev.lockstep.jdbc.text.ColumnNames;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
@@ -176,7 +177,8 @@ public final class ColumnFacts {
   private List<DescribedColumn> ask() throws SQLException {
     Described answer;
     try {
-      answer = connection.client().describe(sql, statement, connection.isReadOnly());
+      String text = DescribableText.of(sql, isStandardMode());
+      answer = connection.client().describe(text, statement, connection.isReadOnly());
     } catch (SQLException e) {
       if (e.getSQLState() != null && e.getSQLState().startsWith("42")) {
         return List.of();

@@ -82,7 +82,7 @@ final class RowCallsParser {
       if (call != null) {
         calls.add(call);
         keep(start);
-        query.add(replace(stop, keysOf(call)));
+        query.add(replace(stop, keysOf(call), SessionArguments.standInColumn(call)));
       } else if (calls.isEmpty()) {
         columnsBefore++;
       }
@@ -140,15 +140,15 @@ final class RowCallsParser {
   private RowCalls filtered(Call call, int from, int start, int stop, int limit) {
     keep(from);
     keep(start);
-    query.add(1, replace(stop, ", " + keysOf(call)));
-    query.add(replace(stop, "TRUE"));
+    query.add(1, replace(stop, ", " + keysOf(call), SessionArguments.standIn(call)));
+    query.add(replace(stop, "TRUE", ""));
     keep(limit);
     if (limit == tokens.size()) {
       return new RowCalls(pieces, query, List.of(call), true, -1);
     }
-    replace(limit + 1, "");
+    replace(limit + 1, "", "LIMIT");
     String count = sql.substring(cut, endOf(tokens.size())).strip();
-    int piece = replace(tokens.size(), count.equalsIgnoreCase("ALL") ? "NULL" : count);
+    int piece = replace(tokens.size(), count.equalsIgnoreCase("ALL") ? "NULL" : count, count);
     return new RowCalls(pieces, query, List.of(call), true, piece);
   }
 
@@ -193,12 +193,13 @@ final class RowCallsParser {
 
   /** Makes the text before a token the next piece of the query. */
   private void keep(int token) {
-    query.add(replace(token, sql.substring(cut, endOf(token))));
+    String text = sql.substring(cut, endOf(token));
+    query.add(replace(token, text, text));
   }
 
   /** Makes the text before a token a piece, and returns the piece's index. */
-  private int replace(int token, String sent) {
-    pieces.add(new Fragment(sql.substring(cut, endOf(token)), sent));
+  private int replace(int token, String sent, String described) {
+    pieces.add(new Fragment(sql.substring(cut, endOf(token)), sent, described));
     cut = endOf(token);
     return pieces.size() - 1;
   }

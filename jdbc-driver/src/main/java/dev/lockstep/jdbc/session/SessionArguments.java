@@ -29,6 +29,19 @@ final class SessionArguments {
     return query.toString();
   }
 
+  /** Returns an expression without an effect that has the call's type and parameters. */
+  static String standIn(Call call) {
+    StringJoiner test = new StringJoiner(" AND ").setEmptyValue("TRUE");
+    for (int i = 0; i < call.arguments().size(); i++) {
+      test.add(cast(call, i) + " IS NULL");
+    }
+    return "CAST(CASE WHEN " + test + " THEN NULL END AS " + call.column().declaredType() + ")";
+  }
+
+  static String standInColumn(Call call) {
+    return standIn(call) + " AS \"" + call.label().replace("\"", "\"\"") + '"';
+  }
+
   /** Returns the expression for one value. */
   static String cast(Call call, int index) {
     return "CAST(" + call.arguments().get(index) + " AS " + typeOf(call, index) + ")";

@@ -40,8 +40,13 @@ sealed interface SessionStatement {
       List<Fragment> pieces, List<Integer> query, List<Call> calls, boolean filters, int limit)
       implements SessionStatement {}
 
-  /** A piece of a text, and what stands for it in the node's query, with the same parameters. */
-  record Fragment(String written, String sent) {}
+  /**
+   * A piece of a text, and what stands for it with the same parameters.
+   *
+   * @param sent in the query that a node executes
+   * @param described in the text that a node describes
+   */
+  record Fragment(String written, String sent, String described) {}
 
   /**
    * One call, and the column that it gives.

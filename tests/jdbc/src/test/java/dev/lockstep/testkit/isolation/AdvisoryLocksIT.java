@@ -289,6 +289,25 @@ final class AdvisoryLocksIT {
         .containsExactly("1", "2", "4");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "SELECT pg_try_advisory_lock(?) AS id | bool",
+        "SELECT pg_try_advisory_lock(id) AS id, name FROM job WHERE name = ? | bool",
+        "SELECT id FROM job WHERE pg_try_advisory_lock(?, id) LIMIT 1 | int4"
+      })
+  void queryWithALockIsDescribed(String sql, String type) throws SQLException {
+    try (PreparedStatement query = one.prepareStatement(sql)) {
+      assertThat(query.getMetaData().getColumnLabel(1)).isEqualTo("id");
+      assertThat(query.getMetaData().getColumnTypeName(1)).isEqualTo(type);
+      query.setObject(1, sql.contains("name") ? "job 1" : 1);
+      try (ResultSet rows = query.executeQuery()) {
+        assertThat(rows.getMetaData().isNullable(1)).isEqualTo(query.getMetaData().isNullable(1));
+      }
+    }
+  }
+
   @Test
   void columnLocksEachRowOfTheResult() throws SQLException {
     assertThat(rows(one, "SELECT pg_advisory_lock(id) FROM job WHERE id IN (?, 3)", 1))
