@@ -6,6 +6,9 @@ import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.MigratedTables;
+import dev.lockstep.sql.facts.rows.ProgramArguments;
+import dev.lockstep.sql.facts.rows.ProgramArguments.Execution;
+import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.SqlToken;
@@ -23,6 +26,9 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
   /** More ranges than this are merged into their hulls. */
   private static final int RANGES_MAX = 1_024;
 
+  /** A longer batch of a program counts as using its whole tables. */
+  private static final int CALLS_MAX = 128;
+
   /** Predicts the footprint of an autocommit write. */
   static Footprint of(StepRanges write, StatementAnalyzer analyzer) throws SQLException {
     if (write.statements().stream().anyMatch(Footprint::isVacuum)) {
@@ -31,17 +37,47 @@ record Footprint(List<KeyRange> reads, List<KeyRange> changes) {
     } else if (ScriptContext.containsDefinition(write.statements())) {
       return ofMigration(write.statements(), analyzer);
     }
-    List<KeyRange> reads = new ArrayList<>(write.reads());
-    List<KeyRange> changes = new ArrayList<>();
+    Footprint all = new Footprint(new ArrayList<>(), new ArrayList<>());
     for (int i = 0; i < write.statements().size(); i++) {
       StatementCommand statement = write.statements().get(i);
-      if (StepRanges.writes(statement)) {
-        changes.addAll(write.ranges().get(i).changesOfStoredRows(statement.call().parameterRows()));
-        changes.addAll(write.ranges().get(i).possibleClaims());
-        reads.addAll(write.ranges().get(i).checkedComputedKeys());
+      StatementRanges ranges = write.ranges().get(i);
+      List<Execution> executions = executionsOf(statement, ranges);
+      if (executions == null) {
+        all.add(ranges, statement.call().parameterRows(), StepRanges.writes(statement));
+        continue;
+      }
+      for (Execution each : executions) {
+        all.add(ranges.parts().get(each.sql()), each.parameterRows(), /* writes= */ true);
       }
     }
-    return new Footprint(reads, changes);
+    return all;
+  }
+
+  /** Returns the statements of a program with their known keys, or null if its tables must do. */
+  private static List<Execution> executionsOf(StatementCommand statement, StatementRanges ranges) {
+    List<Object[]> rows = statement.call().parameterRows();
+    if (ranges.parts() == null || rows.isEmpty() || rows.size() > CALLS_MAX) {
+      return null;
+    }
+    RoutineProgram program = RoutineProgram.parse(statement.call().sql());
+    List<Execution> all = new ArrayList<>();
+    for (Object[] values : rows) {
+      List<Execution> ofCall = ProgramArguments.of(program, values);
+      if (ofCall == null) {
+        return null;
+      }
+      all.addAll(ofCall);
+    }
+    return all;
+  }
+
+  private void add(StatementRanges statement, List<Object[]> parameterRows, boolean writes) {
+    reads.addAll(statement.reads(parameterRows));
+    if (writes) {
+      reads.addAll(statement.checkedComputedKeys());
+      changes.addAll(statement.changesOfStoredRows(parameterRows));
+      changes.addAll(statement.possibleClaims());
+    }
   }
 
   private static boolean isVacuum(StatementCommand statement) {

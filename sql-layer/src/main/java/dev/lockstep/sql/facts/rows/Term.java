@@ -101,6 +101,9 @@ sealed interface Term {
 
     List<Object> elements(Object[] parameters) {
       Object text = array.value(parameters, null);
+      if (SqliteValues.UNKNOWN.equals(text)) {
+        return List.of(SqliteValues.UNKNOWN);
+      }
       try {
         return text == null ? List.of() : type.elements(text);
       } catch (InvalidValueException e) {

@@ -46,6 +46,8 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
             ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5;
           RETURN NEW; END $$;
         CREATE TRIGGER entering AFTER INSERT ON entry FOR EACH ROW EXECUTE FUNCTION enter();
+        CREATE PROCEDURE bump_next(which INT) LANGUAGE plpgsql
+          AS $$ BEGIN CALL bump(which); which := which + 1; CALL bump(which); END $$;
         CREATE PROCEDURE keep_job() LANGUAGE plpgsql AS $$ BEGIN INSERT INTO job VALUES (1, 0)
           ON CONFLICT (id) DO UPDATE SET priority = 0 WHERE job.priority > 5; END $$
         """);
@@ -86,6 +88,7 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
           SELECT * FROM job, (SELECT id, n FROM item) i(a, b) WHERE a = 7 FOR UPDATE | DELETE FROM item WHERE id = 7 | 1
           SELECT * FROM job, item i(a) WHERE a = 7 FOR UPDATE | DELETE FROM item WHERE id = 7                 | 1
           SELECT label FROM tagged FOR UPDATE             | UPDATE pair SET n = 1                             | 1
+          SELECT 1 FROM item WHERE id = 8 FOR UPDATE      | CALL bump_next(7)                                 | -?\\d
           CALL keep_job()                                 | UPDATE job SET priority = 6                       | 1
           DELETE FROM reply WHERE id = 2                  | DELETE FROM person WHERE id = 2                   | 1
           UPDATE reply SET person = 3 WHERE id = 2        | DELETE FROM person WHERE id = 2                   | 1
@@ -108,7 +111,7 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
       Future<String> waiter = waiting(writer, write);
       holder.commit();
 
-      assertThat(waiter.get()).isEqualTo(result);
+      assertThat(waiter.get()).matches(result);
       writer.close();
       fill();
       fillMore();
