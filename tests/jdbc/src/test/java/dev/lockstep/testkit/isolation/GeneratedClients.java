@@ -110,7 +110,8 @@ final class GeneratedClients {
         if (id % 100 == 0 && id < count) {
           fault.call();
         }
-        attempts.add(attempt(connection, new GeneratedTransaction(id, kind, random, connection)));
+        var transaction = new GeneratedTransaction(id, kind, random, sql -> run(connection, sql));
+        attempts.add(attempt(connection, transaction));
       }
     }
     return null;

@@ -6,15 +6,26 @@ import static dev.lockstep.testkit.isolation.ClientKind.SERIALIZABLE;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.cli.Main;
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.isolation.GeneratedClients.Attempt;
 import dev.lockstep.testkit.support.PostgresServer;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
@@ -24,18 +35,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generated transactions keep, on three nodes, the invariants that they keep on PostgreSQL at READ
- * COMMITTED. Each test prints how its transactions have ended.
+ * Generated transactions at READ COMMITTED behave on three nodes as they do on PostgreSQL.
  *
- * <p>{@code -Dlockstep.isolation.transactions=N} generates more transactions, and {@code
- * -Dlockstep.isolation.seed=N} others.
+ * <p>Where the clients take turns, all answers and stored rows are compared with PostgreSQL's. Each
+ * round has a schema and a seed of its own. {@code -Dlockstep.isolation.rounds=N} runs more rounds.
+ *
+ * <p>Where the clients race, only invariants can be checked. {@code
+ * -Dlockstep.isolation.transactions=N} generates more transactions.
+ *
+ * <p>Each test prints its seed, which {@code -Dlockstep.isolation.seed=N} repeats.
  */
 @Tag("slow")
 final class GeneratedSchedulesIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final List<String> GRAMMARS = List.of("accounts", "triggers", "cascades", "keys");
+  private static final int ROUNDS = Integer.getInteger("lockstep.isolation.rounds", 8);
+  private static final int SCHEDULES_PER_ROUND = 8;
+  private static final int FAULTS_MAX = Integer.getInteger("lockstep.isolation.faults", 3);
   private static final int TRANSACTIONS =
       Integer.getInteger("lockstep.isolation.transactions", 300);
-  private static final long SEED = Long.getLong("lockstep.isolation.seed", 1);
+  private static final long SEED =
+      Long.getLong("lockstep.isolation.seed", new Random().nextInt(1_000_000_000));
   private static final List<ClientKind> ALL_RECOMMENDED = Collections.nCopies(6, RECOMMENDED);
   private static final List<ClientKind> MIXED =
       List.of(RECOMMENDED, RECOMMENDED, RECOMMENDED, SERIALIZABLE, CERTIFIED, CERTIFIED);
@@ -56,6 +77,16 @@ final class GeneratedSchedulesIT {
     if (cluster != null) {
       cluster.close();
     }
+  }
+
+  @Test
+  void turnsGiveTheAnswersAndRowsOfPostgres(@TempDir Path data) throws Exception {
+    compare(data, ROUNDS, SCHEDULES_PER_ROUND, Interleaving::of);
+  }
+
+  @Test
+  void turnsWithKilledLeadersStoreRowsThatPostgresExplains(@TempDir Path data) throws Exception {
+    compare(data, Math.ceilDiv(ROUNDS, 2), 1, Interleaving::withKill);
   }
 
   /** Shows that the invariants ask for no more than PostgreSQL gives. */
@@ -98,6 +129,65 @@ final class GeneratedSchedulesIT {
     cluster.awaitLeader(PATIENCE);
     cluster.start(leader);
     return null;
+  }
+
+  private interface Generator {
+    List<Step> schedule(Subject subject, Random random) throws SQLException;
+  }
+
+  private void compare(Path data, int rounds, int schedules, Generator generator) throws Exception {
+    System.out.println("Schedules of seed " + SEED);
+    List<String> faults = new ArrayList<>();
+    try (PostgresServer postgres = PostgresServer.start(data);
+        var compared = new ComparedSchedules(cluster, this::killLeader, postgres.jdbcUrl())) {
+      for (long seed = SEED; seed < SEED + rounds && faults.size() < FAULTS_MAX; seed++) {
+        // The first numbers of Random are alike for neighbouring seeds.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        var subject = new GrammarSubject(GRAMMARS.get(Math.floorMod(seed, GRAMMARS.size())), random);
+        compared.prepare(subject.schema());
+        try {
+          Optional<String> fault = Optional.empty();
+          for (int i = 0; i < schedules && fault.isEmpty(); i++) {
+            fault = compared.faultOf(subject, generator.schedule(subject, random));
+          }
+          if (fault.isPresent()) {
+            faults.add(
+                "-Dlockstep.isolation.seed=%d -Dlockstep.isolation.rounds=1%n%s%n"
+                    .formatted(seed, fault.get()));
+            System.out.printf("%s;%n%s;%n%s%n", subject.schema(), subject.reset(), faults.getLast());
+          }
+          assertReplicasAreAlike(seed);
+        } finally {
+          compared.prepare(subject.drop());
+        }
+      }
+      System.out.printf("Outcomes of turns, seed %d: %s%n", SEED, compared.counts());
+      if (!faults.isEmpty()) {
+        fail("The output has the schemas of these schedules:\n\n" + String.join("\n", faults));
+      }
+      assertThat(compared.counts().get("commits")).isPositive();
+    }
+  }
+
+  private static void assertReplicasAreAlike(long seed) {
+    String address = URI.create(cluster.jdbcUrl("n1").substring("jdbc:".length())).getAuthority();
+    String verdict =
+        await()
+            .atMost(PATIENCE)
+            .pollDelay(Duration.ZERO)
+            .until(() -> verify(address), output -> !output.matches("(?s).*not (be )?compared.*"));
+    assertThat(verdict).as("seed %d", seed).contains("the content is the same");
+    // A node that had differed may have been repaired since.
+    assertThat(cluster.running())
+        .as("seed %d", seed)
+        .allMatch(node -> cluster.status(node).values().get("rebuild.count").equals("0"));
+  }
+
+  private static String verify(String address) {
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    Main.commandLine().setOut(writer).setErr(writer).execute("verify", address);
+    return output.toString();
   }
 
   private static void check(String name, GeneratedClients clients, Callable<?> fault)

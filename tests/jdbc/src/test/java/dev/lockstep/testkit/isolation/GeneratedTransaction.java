@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.isolation;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,39 +17,51 @@ final class GeneratedTransaction {
 
   private static final int SHORT_PAUSE_MILLIS_MAX = 70;
 
+  /** Where the statements go: to a connection, or into a schedule that runs later. */
+  interface Target {
+    String run(String sql) throws SQLException;
+  }
+
   final int id;
   final ClientKind kind;
   final Random random;
 
-  private final Connection connection;
+  private final Target target;
   private final List<String> statements;
   private final List<Runnable> effects = new ArrayList<>();
   private final List<String> anomalies = new ArrayList<>();
 
-  GeneratedTransaction(int id, ClientKind kind, Random random, Connection connection) {
-    this(id, kind, random, connection, new ArrayList<>());
+  GeneratedTransaction(int id, ClientKind kind, Random random, Target target) {
+    this(id, kind, random, target, new ArrayList<>());
   }
 
   private GeneratedTransaction(
-      int id, ClientKind kind, Random random, Connection connection, List<String> statements) {
+      int id, ClientKind kind, Random random, Target target, List<String> statements) {
     this.id = id;
     this.kind = kind;
     this.random = random;
-    this.connection = connection;
+    this.target = target;
     this.statements = statements;
   }
 
   /** Runs a step and rolls back to a savepoint before it. The step never counts as committed. */
   void undo(Subject subject) throws SQLException {
     run("SAVEPOINT undone");
-    subject.step(new GeneratedTransaction(-id, kind, random, connection, statements));
+    subject.step(new GeneratedTransaction(-id, kind, random, target, statements));
     run("ROLLBACK TO SAVEPOINT undone");
+  }
+
+  /** Runs a step within a savepoint, which is then released. */
+  void nest(Subject subject) throws SQLException {
+    run("SAVEPOINT nested");
+    subject.step(this);
+    run("RELEASE SAVEPOINT nested");
   }
 
   /** Runs a statement, and returns its outcome as {@link Sql#run} does. */
   String run(String sql) throws SQLException {
     statements.add(sql);
-    return Sql.run(connection, sql);
+    return target.run(sql);
   }
 
   int number(String sql) throws SQLException {

@@ -28,8 +28,9 @@ import java.util.concurrent.Future;
  * A line {@code pause} lets more time pass than a revocable lock outlasts.
  */
 final class Schedule implements AutoCloseable {
+  static final int PAUSE_MILLIS = 1_300;
+
   private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final long PAUSE_MILLIS = 1_300;
 
   private final String url;
   private final Callable<Boolean> hasWaiter;
