@@ -189,6 +189,8 @@ public sealed interface ClientMessage extends Message
    *     transactions at READ COMMITTED have written
    * @param settings the settings that the session has changed
    * @param locks the locks on which a write in autocommit mode relies
+   * @param reliesOnRowLocks whether such a write need not be serializable if the node has to run it
+   *     as a transaction. From {@link #ROW_LOCKS_VERSION} on
    */
   record Execute(
       SessionId session,
@@ -209,8 +211,11 @@ public sealed interface ClientMessage extends Message
       boolean fitsAnswer,
       boolean waitsForRows,
       SessionSettings settings,
-      HeldLocks locks)
+      HeldLocks locks,
+      boolean reliesOnRowLocks)
       implements ClientMessage {
+
+    public static final int ROW_LOCKS_VERSION = 7;
 
     private static final int BEGINS = 1;
     private static final int FITS_ANSWER = 2;
@@ -220,6 +225,7 @@ public sealed interface ClientMessage extends Message
     private static final int WAITS_FOR_ROWS = 2;
     private static final int HAS_SETTINGS = 4;
     private static final int HAS_LOCKS = 8;
+    private static final int RELIES_ON_ROW_LOCKS = 16;
 
     public Execute {
       if (transaction == 0 && fitsAnswer) {
@@ -273,7 +279,8 @@ public sealed interface ClientMessage extends Message
           fitsAnswer,
           waitsForRows,
           settings,
-          HeldLocks.NONE);
+ HeldLocks.NONE,
+ false);
     }
 
     /** Creates a request without settings. */
@@ -375,7 +382,8 @@ public sealed interface ClientMessage extends Message
           (readOnly ? READ_ONLY : 0)
               | (waitsForRows ? WAITS_FOR_ROWS : 0)
               | (hasSettings ? HAS_SETTINGS : 0)
-              | (locks.isEmpty() ? 0 : HAS_LOCKS));
+              | (locks.isEmpty() ? 0 : HAS_LOCKS)
+ | (reliesOnRowLocks ? RELIES_ON_ROW_LOCKS : 0));
       if (hasSettings) {
         settings.encode(out);
       }
@@ -402,7 +410,7 @@ public sealed interface ClientMessage extends Message
       }
       TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
       int access = in.readByte();
-      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS | HAS_LOCKS)) != 0) {
+      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS | HAS_LOCKS | RELIES_ON_ROW_LOCKS)) != 0) {
         throw new ProtocolException("unknown flags of a request: " + access);
       }
       boolean readOnly = (access & READ_ONLY) != 0;
@@ -437,8 +445,9 @@ public sealed interface ClientMessage extends Message
           calls,
           (flags & FITS_ANSWER) != 0,
           (access & WAITS_FOR_ROWS) != 0,
-          settings,
-          locks);
+ settings,
+ locks,
+ (access & RELIES_ON_ROW_LOCKS) != 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
@@ -49,9 +50,11 @@ final class AutocommitExecute extends Write {
     if (resumption != null) {
       return resumption.message(link, timeoutMillis);
     }
+    boolean reliesOnRowLocks =
+        !options.transaction().certifiesQueries() && link.welcome().version() >= Execute.ROW_LOCKS_VERSION;
     return presumedQuery
-        ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks)
-        : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks);
+        ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks, false)
+        : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks, reliesOnRowLocks);
   }
 
   private boolean needsResumption(Link link) {

@@ -59,9 +59,8 @@ public record ExecutionRequest(
       long sequence,
       int timeoutMillisLeft,
       ClientOptions options,
-      RowsSeen seen,
-      HeldLocks locks) {
-    return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false, locks);
+      RowsSeen seen, HeldLocks locks, boolean reliesOnRowLocks) {
+ return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false, locks, reliesOnRowLocks);
   }
 
   /**
@@ -84,7 +83,7 @@ public record ExecutionRequest(
         options,
         seen,
         fitsAnswer,
-        HeldLocks.NONE);
+        HeldLocks.NONE, false);
   }
 
   /** Builds the message that continues an early read, whatever has become of its transaction. */
@@ -103,7 +102,7 @@ public record ExecutionRequest(
         options,
         seen,
         false,
-        HeldLocks.NONE);
+        HeldLocks.NONE, false);
   }
 
   private Execute message(
@@ -114,8 +113,7 @@ public record ExecutionRequest(
       int timeoutMillisLeft,
       ClientOptions options,
       RowsSeen seen,
-      boolean fitsAnswer,
-      HeldLocks locks) {
+      boolean fitsAnswer, HeldLocks locks, boolean reliesOnRowLocks) {
     return new Execute(
         state.session,
         sequence,
@@ -134,8 +132,7 @@ public record ExecutionRequest(
         calls,
         fitsAnswer,
         transaction == 0 && !readOnly && waitsForRows(state, options),
-        settings,
-        locks);
+        settings, locks, reliesOnRowLocks);
   }
 
   private static boolean waitsForRows(ClientState state, ClientOptions options) {

@@ -36,6 +36,6 @@ final class ResumedQuery extends Operation {
   ClientMessage message(Link link, int timeoutMillis) {
     return earlyIn != null && seen.count() > 0
         ? request.restOfEarlyRead(state, earlyIn, timeoutMillis, options, seen)
-        : request.message(state, 0, timeoutMillis, options, seen, HeldLocks.NONE);
+        : request.message(state, 0, timeoutMillis, options, seen, HeldLocks.NONE, false);
   }
 }

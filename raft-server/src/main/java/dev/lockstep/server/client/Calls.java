@@ -510,8 +510,7 @@ final class Calls {
   private boolean tryAsTransaction(Request request, Execute execute, Plan plan)
       throws RefusedException {
     try {
-      TransactionParameters options =
-          TransactionParameters.DEFAULT.readCommitted(0, 0).certifyingQueries(false);
+      TransactionParameters options = optionsOf(execute);
       if (plan.statements().size() == 1 && plan.rowLock() == null) {
         transactions.runAsOneStep(request, execute, options, foreignKeys);
       } else {
@@ -528,9 +527,16 @@ final class Calls {
     }
   }
 
+  /** Returns the options of the transaction that stands for an autocommit request. */
+  private static TransactionParameters optionsOf(Execute execute) {
+    return execute.waitsForRows()
+        ? TransactionParameters.DEFAULT.readCommitted(0, 0).certifyingQueries(!execute.reliesOnRowLocks())
+        : TransactionParameters.DEFAULT;
+  }
+
   private ServerMessage runAsSteps(Request request, Execute execute) {
     try {
-      transactions.runAsSteps(request, execute, TransactionParameters.DEFAULT, foreignKeys);
+      transactions.runAsSteps(request, execute, optionsOf(execute), foreignKeys);
     } catch (RefusedException e) {
       outcomes.refuse(request, e.failure());
     }

@@ -51,6 +51,10 @@ public final class AutocommitLocks implements AutoCloseable {
     /** A serializable write: it breaks the locks that it meets. */
     BYPASS,
     WAIT,
+
+    /** Like {@code WAIT}, but a dry run that meets no lock suffices, whatever picks the rows. */
+    WAIT_AS_TEXT,
+
     /** A write with SKIP LOCKED or NOWAIT, which only a transaction can honour. */
     AVOID,
     /** A write that no transaction can run: it waits for earlier holders, and breaks later locks. */
@@ -126,7 +130,7 @@ public final class AutocommitLocks implements AutoCloseable {
       return Next.Step.PROPOSE;
     } else if (manner == Manner.AVOID) {
       return asTransaction();
-    } else if (manner == Manner.WAIT) {
+    } else if (manner == Manner.WAIT || manner == Manner.WAIT_AS_TEXT) {
       return afterDryRun(schemaVersion, limit);
     } else if (hasAwaitedChanges) {
       return after(bypass().bypass());
@@ -155,7 +159,8 @@ public final class AutocommitLocks implements AutoCloseable {
       return asTransaction();
     } else if (locks.rows().isTaken(owner, run.needs().all())) {
       return awaitRows(run.needs().all());
-    } else if (run.needs().isExact() && (holdsOnNewerData(run, ranges) || !mayPickLocked(ranges))) {
+    } else if (manner == Manner.WAIT_AS_TEXT
+        || (run.needs().isExact() && (holdsOnNewerData(run, ranges) || !mayPickLocked(ranges)))) {
       return Next.Step.PROPOSE;
     }
     // Such transactions would otherwise make each other necessary for ever.

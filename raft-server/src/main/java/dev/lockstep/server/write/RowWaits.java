@@ -23,11 +23,13 @@ import java.util.concurrent.TimeUnit;
 public final class RowWaits {
   private final ServedDatabase database;
   private final WriteScreening screening;
+  private final KeyFloors floors;
   private final ClientTraits traits;
 
   public RowWaits(ServedDatabase database, Writes writes, ClientTraits traits) {
     this.database = database;
     this.screening = writes.screening();
+    this.floors = writes.floors();
     this.traits = traits;
   }
 
@@ -47,7 +49,13 @@ public final class RowWaits {
       throws RefusedException {
     Manner manner =
         !write.waitsForRows() ? Manner.BYPASS : plan.avoidsRowWaits() ? Manner.AVOID : Manner.WAIT;
-    return lock(request, write, plan, manner, foreignKeys, mayBlock);
+    if (lock(request, write, plan, manner, foreignKeys, mayBlock)) {
+      return true;
+    }
+    // In a transaction, its inserts would get no floors, and take the keys that others have drawn.
+    return manner == Manner.WAIT
+        && !floors.find(plan, true).isEmpty()
+        && lock(request, write, plan, Manner.WAIT_AS_TEXT, foreignKeys, true);
   }
 
   /** Counts a write as running in a transaction until it is answered, or the result is run. */

@@ -140,6 +140,10 @@ public final class Writes implements AutoCloseable {
     return screening.isPlain(plan) && floors.areKnown(plan) && !RestartWaits.areNeededBy(plan);
   }
 
+  KeyFloors floors() {
+    return floors;
+  }
+
   /**
    * Waits for the open transactions that have numbers of a sequence which the write restarts. Call
    * before it locks rows, which those may still need.
