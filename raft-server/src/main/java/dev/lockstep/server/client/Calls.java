@@ -54,7 +54,7 @@ import dev.lockstep.server.step.EarlyReads;
 import dev.lockstep.server.step.ReadOnlyTransactions;
 import dev.lockstep.server.step.StepRequests;
 import dev.lockstep.server.step.StepwiseCalls;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.server.waiting.WaitingQueries;
 import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.RowWaits;

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.OpenConnections;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

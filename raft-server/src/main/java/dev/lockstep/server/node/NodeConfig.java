@@ -4,7 +4,7 @@ import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.sql.catalog.Collations;
 import dev.lockstep.sql.file.EmptyDatabase;
 import dev.lockstep.sql.runtime.value.Collation;

@@ -7,7 +7,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.query.StatementStatistics;
-import dev.lockstep.server.transaction.LogHold;
+import dev.lockstep.server.transaction.state.LogHold;
 import dev.lockstep.sql.runtime.routine.ProgramSummary;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.OpenConnection;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import java.util.List;
 import java.util.Map;
 

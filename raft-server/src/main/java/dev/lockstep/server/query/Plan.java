@@ -4,7 +4,7 @@ import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.QueryMemoryGuard;
-import dev.lockstep.server.transaction.StepCost;
+import dev.lockstep.server.transaction.script.StepCost;
 import dev.lockstep.sql.facts.bytecode.PairwiseCalls;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyedInsert;

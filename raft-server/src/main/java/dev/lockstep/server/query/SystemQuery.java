@@ -13,7 +13,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.connection.Stepping;

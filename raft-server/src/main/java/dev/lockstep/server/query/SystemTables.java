@@ -10,7 +10,7 @@ import dev.lockstep.server.placement.DatabaseSummary;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.runtime.feed.Feed;

@@ -26,7 +26,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.SequenceReservations;
+import dev.lockstep.server.transaction.workspace.SequenceReservations;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.error.SqlState;

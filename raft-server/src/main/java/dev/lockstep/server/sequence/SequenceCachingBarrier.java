@@ -7,7 +7,7 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.proposal.WriteBarrier;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.LogHold;
+import dev.lockstep.server.transaction.state.LogHold;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import java.sql.SQLException;

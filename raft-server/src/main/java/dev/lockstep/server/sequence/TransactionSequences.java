@@ -9,7 +9,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.SequenceReservations;
+import dev.lockstep.server.transaction.workspace.SequenceReservations;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;

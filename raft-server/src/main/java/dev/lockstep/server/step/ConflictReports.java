@@ -6,9 +6,9 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.Conflict;
-import dev.lockstep.server.transaction.SchemaChange;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.Conflict;
+import dev.lockstep.server.transaction.state.SchemaChange;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
@@ -11,11 +11,11 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.server.transaction.StepOutcome.Recorded;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.script.RowChoice;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.error.SqlState;

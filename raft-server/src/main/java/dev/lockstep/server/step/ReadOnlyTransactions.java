@@ -29,7 +29,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlFailure;

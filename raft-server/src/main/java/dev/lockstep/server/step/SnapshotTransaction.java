@@ -10,7 +10,7 @@ import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.state.WalLimit;
-import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;

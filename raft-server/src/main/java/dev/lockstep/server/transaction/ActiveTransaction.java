@@ -1,5 +1,23 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.workspace.LongWork;
+import dev.lockstep.server.transaction.state.RowLockedException;
+import dev.lockstep.server.transaction.script.SchemaDependencies;
+import dev.lockstep.server.transaction.workspace.SequenceReservations;
+import dev.lockstep.server.transaction.shared.SnapshotQuery;
+import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionCounters;
+import dev.lockstep.server.transaction.workspace.TransactionKeys;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.state.TransactionView;
+import dev.lockstep.server.transaction.workspace.WriterSession;
 import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
@@ -10,7 +28,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.state.WalLimit;
-import dev.lockstep.server.transaction.TransactionState.Phase;
+import dev.lockstep.server.transaction.state.TransactionState.Phase;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
@@ -532,19 +550,19 @@ public final class ActiveTransaction {
 
   // ---- for the registry, and for trial runs of autocommit writes
 
-  long operations() {
+  public long operations() {
     return steps.operations();
   }
 
-  TransactionState state() {
+  public TransactionState state() {
     return state;
   }
 
-  LongWork longWork() {
+  public LongWork longWork() {
     return longWork;
   }
 
-  Committer committer() {
+  public Committer committer() {
     return committer;
   }
 

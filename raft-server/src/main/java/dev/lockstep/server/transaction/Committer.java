@@ -1,5 +1,21 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.range.AppliedChanges;
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.LeaderSteps;
+import dev.lockstep.server.transaction.rows.ListedRows;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.LongReason;
+import dev.lockstep.server.transaction.workspace.LongWork;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.workspace.WriterSession;
 import dev.lockstep.server.command.RowListing;
 import dev.lockstep.server.execute.RowStorer;
 import dev.lockstep.server.state.SessionValues;
@@ -31,7 +47,7 @@ import java.util.function.BooleanSupplier;
  * Validates a read-write transaction and proposes its commit to the log. Confined to the thread
  * that runs the transaction.
  */
-final class Committer {
+public final class Committer {
   /**
    * An upper bound for the encoded size of a commit's log entry, excluding the transaction's
    * statements.
@@ -139,12 +155,12 @@ final class Committer {
   }
 
   /** Returns the digest of the triggers and views with which the statements last ran. */
-  int triggerDigest() {
+  public int triggerDigest() {
     return steps.schema.triggerDigest();
   }
 
   /** Returns the fuel for the entry, or 0 if no program has run. */
-  long fuel() {
+  public long fuel() {
     return Fuel.afterRun(steps.fuel());
   }
 
@@ -340,7 +356,7 @@ final class Committer {
    * @param result the entry's result if the leader should commit its open SQLite transaction
    *     instead of running the statements again; otherwise null
    */
-  void propose(byte[] entry, CommandResult result, Proposer proposer)
+  public void propose(byte[] entry, CommandResult result, Proposer proposer)
       throws TransactionLostException {
     boolean given = false;
     proposed = entry;

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.NoteLockHolders;
 import dev.lockstep.server.log.Blocking;

@@ -1,5 +1,38 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.Conflict;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.workspace.FullReplayWorkspace;
+import dev.lockstep.server.transaction.script.LargeResult;
+import dev.lockstep.server.transaction.script.LeaderSteps;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.forupdate.LockingCall;
+import dev.lockstep.server.transaction.forupdate.LockingStep;
+import dev.lockstep.server.transaction.state.LongReason;
+import dev.lockstep.server.transaction.workspace.LongWork;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.workspace.PartialReplayWorkspace;
+import dev.lockstep.server.transaction.script.Postponement;
+import dev.lockstep.server.transaction.workspace.RetryPriority;
+import dev.lockstep.server.transaction.forupdate.RowFinder;
+import dev.lockstep.server.transaction.workspace.Savepoints;
+import dev.lockstep.server.transaction.script.ScriptSize;
+import dev.lockstep.server.transaction.workspace.SequenceReservations;
+import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.script.Workspace;
+import dev.lockstep.server.transaction.workspace.WriterSession;
+import dev.lockstep.server.transaction.workspace.WriterStep;
+import dev.lockstep.server.transaction.workspace.WriterWorkspace;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
@@ -12,8 +45,8 @@ import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.keys.KeyedStep;
-import dev.lockstep.server.transaction.StepOutcome.Recorded;
-import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
@@ -489,7 +522,7 @@ public final class StepRouter {
    * @param schemaVersion the version under which the write was analysed
    * @param finalForm supplies the statements to run, once other writes are kept out
    */
-  CommandResult tryOut(
+  public CommandResult tryOut(
       List<StatementCommand> write, int schemaVersion, StepCost cost, Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());

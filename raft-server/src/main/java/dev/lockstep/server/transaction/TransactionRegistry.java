@@ -1,5 +1,14 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.range.AppliedChanges;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.shared.ProposedWrites;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.ReplicaListener;
@@ -12,8 +21,8 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.share.Share;
-import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.server.transaction.TransactionState.Phase;
+import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionState.Phase;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.nio.file.Path;
@@ -151,7 +160,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return begin(start, start.limits().cappedBy(limits()), context.options.stepMillisMax());
   }
 
-  ActiveTransaction begin(TransactionStart start, TransactionLimits limits, long budgetMillis) {
+  public ActiveTransaction begin(TransactionStart start, TransactionLimits limits, long budgetMillis) {
     context.counters.count(Event.BEGUN);
     ActiveTransaction transaction;
     synchronized (this) {
@@ -199,7 +208,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     stepBytesMax = bytesMax;
   }
 
-  TransactionContext context() {
+  public TransactionContext context() {
     return context;
   }
 

@@ -1,5 +1,2 @@
-/**
- * Runs open transactions, and trial runs of autocommit writes, on the leader before they are
- * proposed to the log.
- */
+/** Runs open transactions on the leader, from their first step until their commit is proposed. */
 package dev.lockstep.server.transaction;

@@ -11,7 +11,7 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TrimFeed;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.FirstFormat;

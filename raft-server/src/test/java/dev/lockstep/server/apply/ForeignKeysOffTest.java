@@ -11,7 +11,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

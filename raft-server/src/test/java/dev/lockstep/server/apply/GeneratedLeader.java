@@ -8,7 +8,7 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.state.snapshot.SnapshotManifest;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.state.snapshot.UploadedState;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

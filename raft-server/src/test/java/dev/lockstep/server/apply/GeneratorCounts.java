@@ -1,7 +1,7 @@
 package dev.lockstep.server.apply;
 
 import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.util.List;
 import java.util.Map;

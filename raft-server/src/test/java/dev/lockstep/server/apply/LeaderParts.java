@@ -1,13 +1,13 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ManualAlarm;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;

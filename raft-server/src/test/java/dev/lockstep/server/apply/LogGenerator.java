@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -28,10 +28,10 @@ import dev.lockstep.server.execute.StepNumbers;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionMode;
-import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;

@@ -12,7 +12,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.failure.SqlErrors;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -10,10 +10,10 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.server.transaction.StepOutcome.Recorded;
-import dev.lockstep.server.transaction.StepOutcome.Unrecorded;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

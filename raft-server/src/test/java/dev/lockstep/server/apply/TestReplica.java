@@ -16,7 +16,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -11,14 +11,14 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.RowLockedException;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.server.transaction.StepOutcome.Recorded;
-import dev.lockstep.server.transaction.StepOutcome.RowLocked;
-import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.script.RowChoice;
+import dev.lockstep.server.transaction.state.RowLockedException;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.script.StepOutcome.RowLocked;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -10,7 +10,7 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
-import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -10,7 +10,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
-import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

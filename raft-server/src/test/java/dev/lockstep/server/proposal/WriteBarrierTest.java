@@ -12,7 +12,7 @@ import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.RecoveringLog;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.transaction.LogHold;
+import dev.lockstep.server.transaction.state.LogHold;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,5 +1,11 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.autocommit.AutocommitLocks;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.forupdate.LockingClauses;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
@@ -9,8 +15,8 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.server.transaction.AutocommitLocks.Manner;
-import dev.lockstep.server.transaction.AutocommitLocks.Next;
+import dev.lockstep.server.transaction.autocommit.AutocommitLocks.Manner;
+import dev.lockstep.server.transaction.autocommit.AutocommitLocks.Next;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;

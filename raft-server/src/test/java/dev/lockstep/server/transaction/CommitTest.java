@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

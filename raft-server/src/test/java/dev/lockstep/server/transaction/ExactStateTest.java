@@ -1,5 +1,10 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.script.RowChoice;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
 import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

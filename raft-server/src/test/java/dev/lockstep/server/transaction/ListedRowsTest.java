@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.BeforeEach;
 import dev.lockstep.server.command.CommandResult;

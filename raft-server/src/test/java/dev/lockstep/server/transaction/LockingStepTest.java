@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.TransactionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;

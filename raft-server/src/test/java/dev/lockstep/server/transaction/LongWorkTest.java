@@ -1,5 +1,11 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;

@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.shared.SnapshotReaders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;

@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.autocommit.DryRun;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

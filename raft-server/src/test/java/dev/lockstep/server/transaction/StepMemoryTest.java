@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +15,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.server.transaction.StepOutcome.NoRoom;
+import dev.lockstep.server.transaction.script.StepOutcome.NoRoom;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.nio.file.Path;
 import java.util.AbstractList;

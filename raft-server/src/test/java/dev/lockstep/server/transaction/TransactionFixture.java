@@ -1,5 +1,9 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,10 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionOptions;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;

@@ -3,7 +3,7 @@ package dev.lockstep.server.cli.start;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import picocli.CommandLine.Option;
 
 /** The options for transaction timeouts and limits, which apply while this node is the leader. */

@@ -3,7 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;

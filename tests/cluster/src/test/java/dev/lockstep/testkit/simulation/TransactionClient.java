@@ -1,6 +1,6 @@
 package dev.lockstep.testkit.simulation;
 
-import dev.lockstep.server.transaction.StepRequest;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
@@ -22,12 +22,12 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.RowLockedException;
-import dev.lockstep.server.transaction.StepOutcome;
-import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionMode;
-import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.RowLockedException;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;

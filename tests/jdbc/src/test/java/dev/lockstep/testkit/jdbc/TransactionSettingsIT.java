@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;

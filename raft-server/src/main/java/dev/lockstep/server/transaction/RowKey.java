@@ -1,9 +1,0 @@
-package dev.lockstep.server.transaction;
-
-/**
- * Names a row for the whole of a transaction.
- *
- * @param id the rowid, or the number of a new row
- * @param isNew whether SQLite chooses the rowid anew whenever the row's insert runs
- */
-record RowKey(String table, long id, boolean isNew) {}

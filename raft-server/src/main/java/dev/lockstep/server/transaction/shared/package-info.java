@@ -1,0 +1,2 @@
+/** What all transactions of a database share on its leader. */
+package dev.lockstep.server.transaction.shared;
