@@ -279,8 +279,8 @@ public sealed interface ClientMessage extends Message
           fitsAnswer,
           waitsForRows,
           settings,
- HeldLocks.NONE,
- false);
+          HeldLocks.NONE,
+          false);
     }
 
     /** Creates a request without settings. */
@@ -383,7 +383,7 @@ public sealed interface ClientMessage extends Message
               | (waitsForRows ? WAITS_FOR_ROWS : 0)
               | (hasSettings ? HAS_SETTINGS : 0)
               | (locks.isEmpty() ? 0 : HAS_LOCKS)
- | (reliesOnRowLocks ? RELIES_ON_ROW_LOCKS : 0));
+              | (reliesOnRowLocks ? RELIES_ON_ROW_LOCKS : 0));
       if (hasSettings) {
         settings.encode(out);
       }
@@ -410,7 +410,8 @@ public sealed interface ClientMessage extends Message
       }
       TransactionParameters begin = (flags & BEGINS) == 0 ? null : TransactionParameters.decode(in);
       int access = in.readByte();
-      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS | HAS_LOCKS | RELIES_ON_ROW_LOCKS)) != 0) {
+      if ((access & ~(READ_ONLY | WAITS_FOR_ROWS | HAS_SETTINGS | HAS_LOCKS | RELIES_ON_ROW_LOCKS))
+          != 0) {
         throw new ProtocolException("unknown flags of a request: " + access);
       }
       boolean readOnly = (access & READ_ONLY) != 0;
@@ -445,9 +446,9 @@ public sealed interface ClientMessage extends Message
           calls,
           (flags & FITS_ANSWER) != 0,
           (access & WAITS_FOR_ROWS) != 0,
- settings,
- locks,
- (access & RELIES_ON_ROW_LOCKS) != 0);
+          settings,
+          locks,
+          (access & RELIES_ON_ROW_LOCKS) != 0);
     }
   }
 

@@ -118,9 +118,9 @@ public final class AdvisoryLocks {
   }
 
   /**
-   * Closes the connection if a lock has expired and gone to another. In PostgreSQL a
-   * live connection is the proof of its locks, and applications elect their leaders by that. Asks
-   * the cluster at most twice in a lease.
+   * Closes the connection if a lock has expired and gone to another. In PostgreSQL a live
+   * connection is the proof of its locks, and applications elect their leaders by that. Asks the
+   * cluster at most twice in a lease.
    *
    * @param timeoutMillis the statement's timeout, or 0
    */

@@ -1,10 +1,10 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.jdbc.error.NodeFailure;
 import dev.lockstep.jdbc.link.ClientOptions;
 import dev.lockstep.jdbc.link.Link;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
@@ -51,10 +51,14 @@ final class AutocommitExecute extends Write {
       return resumption.message(link, timeoutMillis);
     }
     boolean reliesOnRowLocks =
-        !options.transaction().certifiesQueries() && link.welcome().version() >= Execute.ROW_LOCKS_VERSION;
+        !options.transaction().certifiesQueries()
+            && link.welcome().version() >= Execute.ROW_LOCKS_VERSION;
     return presumedQuery
-        ? request.forReading().message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks, false)
-        : request.message(state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks, reliesOnRowLocks);
+        ? request
+            .forReading()
+            .message(state, 0, timeoutMillis, options, RowsSeen.NONE, locks, false)
+        : request.message(
+            state, sequence(), timeoutMillis, options, RowsSeen.NONE, locks, reliesOnRowLocks);
   }
 
   private boolean needsResumption(Link link) {

@@ -59,8 +59,11 @@ public record ExecutionRequest(
       long sequence,
       int timeoutMillisLeft,
       ClientOptions options,
-      RowsSeen seen, HeldLocks locks, boolean reliesOnRowLocks) {
- return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false, locks, reliesOnRowLocks);
+      RowsSeen seen,
+      HeldLocks locks,
+      boolean reliesOnRowLocks) {
+    return message(
+        state, sequence, 0, null, timeoutMillisLeft, options, seen, false, locks, reliesOnRowLocks);
   }
 
   /**
@@ -83,7 +86,8 @@ public record ExecutionRequest(
         options,
         seen,
         fitsAnswer,
-        HeldLocks.NONE, false);
+        HeldLocks.NONE,
+        false);
   }
 
   /** Builds the message that continues an early read, whatever has become of its transaction. */
@@ -102,7 +106,8 @@ public record ExecutionRequest(
         options,
         seen,
         false,
-        HeldLocks.NONE, false);
+        HeldLocks.NONE,
+        false);
   }
 
   private Execute message(
@@ -113,7 +118,9 @@ public record ExecutionRequest(
       int timeoutMillisLeft,
       ClientOptions options,
       RowsSeen seen,
-      boolean fitsAnswer, HeldLocks locks, boolean reliesOnRowLocks) {
+      boolean fitsAnswer,
+      HeldLocks locks,
+      boolean reliesOnRowLocks) {
     return new Execute(
         state.session,
         sequence,
@@ -132,7 +139,9 @@ public record ExecutionRequest(
         calls,
         fitsAnswer,
         transaction == 0 && !readOnly && waitsForRows(state, options),
-        settings, locks, reliesOnRowLocks);
+        settings,
+        locks,
+        reliesOnRowLocks);
   }
 
   private static boolean waitsForRows(ClientState state, ClientOptions options) {

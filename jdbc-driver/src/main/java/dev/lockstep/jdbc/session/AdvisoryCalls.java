@@ -78,7 +78,9 @@ final class AdvisoryCalls {
       boolean wasHeld = locks.unlock(key);
       if (!wasHeld) {
         warnings.add(
-            "you don't own a lock of type " + (function.isShared() ? "Share" : "Exclusive") + "Lock");
+            "you don't own a lock of type "
+                + (function.isShared() ? "Share" : "Exclusive")
+                + "Lock");
       }
       return wasHeld;
     } else if (function.returnsBoolean()) {
@@ -224,7 +226,8 @@ final class AdvisoryCalls {
     StatementCall whole = request.calls().get(0);
     List<StatementCall> written =
         StatementTexts.shareOut(whole, select.pieces().stream().map(Fragment::written).toList());
-    if (written == null || !SqlText.parameterNames(whole.sql()).stream().allMatch(Objects::isNull)) {
+    if (written == null
+        || !SqlText.parameterNames(whole.sql()).stream().allMatch(Objects::isNull)) {
       throw DriverSqlState.PARAMETER_MISSING.exception(
           "each parameter of a query with advisory locks needs its own ? and value");
     }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Parses a query with advisory functions as whole columns, or with one as a condition that is joined
- * to the rest of WHERE by AND. The node's query gives the arguments in place of each call:
+ * Parses a query with advisory functions as whole columns, or with one as a condition that is
+ * joined to the rest of WHERE by AND. The node's query gives the arguments in place of each call:
  *
  * <pre>
  * SELECT id FROM job WHERE due AND pg_try_advisory_lock(id) LIMIT 10

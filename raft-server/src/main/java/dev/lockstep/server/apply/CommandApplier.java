@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.execute.RowStorer;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
@@ -32,6 +31,7 @@ import dev.lockstep.server.confirm.Votes;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowStorer;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptFailures;
 import dev.lockstep.server.execute.ScriptRunner;
@@ -570,8 +570,8 @@ final class CommandApplier {
       throw new RetryBatch();
     }
     if (storer == null) {
- counters.certified(index, false);
-}
+      counters.certified(index, false);
+    }
     runner.schemaMayHaveChanged();
     difference = script.difference();
     Failed changed = ScriptFailures.changed(different);

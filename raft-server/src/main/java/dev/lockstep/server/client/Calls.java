@@ -530,7 +530,9 @@ final class Calls {
   /** Returns the options of the transaction that stands for an autocommit request. */
   private static TransactionParameters optionsOf(Execute execute) {
     return execute.waitsForRows()
-        ? TransactionParameters.DEFAULT.readCommitted(0, 0).certifyingQueries(!execute.reliesOnRowLocks())
+        ? TransactionParameters.DEFAULT
+            .readCommitted(0, 0)
+            .certifyingQueries(!execute.reliesOnRowLocks())
         : TransactionParameters.DEFAULT;
   }
 

@@ -1,13 +1,14 @@
 package dev.lockstep.server.command;
 
-import java.util.ArrayList;
 import dev.lockstep.protocol.Limits;
-import java.util.List;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Marks a commit whose steps list rows by their rowids, and holds what else it needs. From format 7 on.
+ * Marks a commit whose steps list rows by their rowids, and holds what else it needs. From format 7
+ * on.
  *
  * @param oldRows the stored rows that the transaction has written or locked
  * @param lastInsertRowid the session's value after the commit, like the two counts
@@ -15,7 +16,11 @@ import dev.lockstep.protocol.WireWriter;
  *     chooses
  */
 public record RowListing(
-    List<OldRows> oldRows, long lastInsertRowid, boolean isNewRow, long changes, long totalChanges) {
+    List<OldRows> oldRows,
+    long lastInsertRowid,
+    boolean isNewRow,
+    long changes,
+    long totalChanges) {
   /**
    * Rows of one table as they were when they were locked.
    *

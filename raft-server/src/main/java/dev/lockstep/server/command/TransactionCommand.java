@@ -29,7 +29,8 @@ import java.util.List;
  * @param answer the entry's result if it commits. That is {@code Done}, unless the leader has run
  *     an autocommit request as this transaction
  * @param locks see {@link Command#locks}
- * @param listing null for a script. Otherwise the steps list the rows that the requests have written
+ * @param listing null for a script. Otherwise the steps list the rows that the requests have
+ *     written
  */
 public record TransactionCommand(
     String database,
@@ -90,7 +91,7 @@ public record TransactionCommand(
         triggerDigest,
         CommandResult.Done.INSTANCE,
         HeldLocks.NONE,
- null);
+        null);
   }
 
   private boolean hasAnswer() {
@@ -199,7 +200,7 @@ public record TransactionCommand(
               | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0)
               | (hasAnswer() ? HAS_ANSWER : 0)
               | (locks.isEmpty() ? 0 : HAS_LOCKS)
- | (listing != null ? LISTS_ROWS : 0));
+              | (listing != null ? LISTS_ROWS : 0));
     }
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
@@ -236,7 +237,7 @@ public record TransactionCommand(
             | HAS_TRIGGER_DIGEST
             | (entryFormat < FirstFormat.ANSWERED_COMMITS ? 0 : HAS_ANSWER)
             | (entryFormat < FirstFormat.HELD_LOCKS ? 0 : HAS_LOCKS)
- | (entryFormat < FirstFormat.LISTED_ROWS ? 0 : LISTS_ROWS);
+            | (entryFormat < FirstFormat.LISTED_ROWS ? 0 : LISTS_ROWS);
     if ((flags & ~known) != 0) {
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
@@ -267,6 +268,6 @@ public record TransactionCommand(
         (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0,
         (flags & HAS_ANSWER) != 0 ? CommandResult.decode(in) : CommandResult.Done.INSTANCE,
         (flags & HAS_LOCKS) != 0 ? HeldLocks.decode(in) : HeldLocks.NONE,
- listsRows ? RowListing.decode(in) : null);
+        listsRows ? RowListing.decode(in) : null);
   }
 }

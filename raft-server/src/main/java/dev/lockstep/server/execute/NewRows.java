@@ -1,8 +1,8 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.protocol.NumberRange;
 import java.util.Map;
 import java.util.NavigableMap;
-import dev.lockstep.protocol.NumberRange;
 import java.util.TreeMap;
 
 /**

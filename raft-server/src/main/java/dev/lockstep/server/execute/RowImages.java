@@ -1,14 +1,14 @@
 package dev.lockstep.server.execute;
 
+import com.google.common.base.Utf8;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.runtime.connection.Stepping;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import dev.lockstep.sql.runtime.connection.ScriptConnection;
-import dev.lockstep.sql.runtime.connection.Stepping;
-import dev.lockstep.protocol.Values;
-import dev.lockstep.protocol.WireWriter;
-import com.google.common.base.Utf8;
 
 /** Reads and hashes single rows. The hash is part of the data format. */
 public final class RowImages {
@@ -32,9 +32,11 @@ public final class RowImages {
     }
   }
 
-  /** Whether a text in such a row is valid UTF-8, so that binding it again stores the same bytes. */
-  public static boolean isWellFormed(ScriptConnection connection, String query, long rowid, int column)
-      throws SQLException {
+  /**
+   * Whether a text in such a row is valid UTF-8, so that binding it again stores the same bytes.
+   */
+  public static boolean isWellFormed(
+      ScriptConnection connection, String query, long rowid, int column) throws SQLException {
     PreparedStatement statement = connection.prepare(query);
     statement.setLong(1, rowid);
     try (ResultSet row = statement.executeQuery()) {

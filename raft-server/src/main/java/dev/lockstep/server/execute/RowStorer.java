@@ -1,20 +1,20 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.sql.runtime.trigger.DeferredEvents;
-import dev.lockstep.server.command.Digest;
-import java.util.List;
 import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.sql.runtime.trigger.RowEvents;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.RowListing;
-import java.sql.SQLException;
 import dev.lockstep.server.command.SessionContext;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.sql.runtime.trigger.DeferredEvents;
+import dev.lockstep.sql.runtime.trigger.RowEvents;
+import java.sql.SQLException;
+import java.util.List;
 
 /**
  * Stores listed rows: for a commit on every replica, and for a replay on the leader. Keys, checks,
@@ -125,8 +125,11 @@ public final class RowStorer {
         call = withRowids(call, newRows, script.newRows());
       }
       script.mayHaveDeferred |= DeferredEvents.addsRow(call.sql());
-      StatementCommand write = new StatementCommand(call, listed.kind(), listed.rows(), 0, session).withPlain(listed.plain());
-      if (!(runner.replay(List.of(write), script, withSavepoints) instanceof CommandResult.Executed)) {
+      StatementCommand write =
+          new StatementCommand(call, listed.kind(), listed.rows(), 0, session)
+              .withPlain(listed.plain());
+      if (!(runner.replay(List.of(write), script, withSavepoints)
+          instanceof CommandResult.Executed)) {
         return false;
       }
       if (newRows != null && inserts) {

@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
-import java.sql.SQLException;
 import dev.lockstep.server.command.StatementCommand;
+import java.sql.SQLException;
 
 /** Watches the executions of a step's statements, also inside programs. It must change no data. */
 public interface WriteObserver {

@@ -71,8 +71,8 @@ public final class LockManager {
 
   /**
    * Grants the locks immediately, even if other owners hold conflicting locks. The exception is FOR
-   * UPDATE: if one of its rows is {@linkplain RowLockManager#isTaken taken}, nothing is granted
-   * and false is returned.
+   * UPDATE: if one of its rows is {@linkplain RowLockManager#isTaken taken}, nothing is granted and
+   * false is returned.
    */
   public synchronized boolean acquireAtOnce(LockOwner owner, List<Lock> locks) {
     for (Lock lock : locks) {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The row locks of READ COMMITTED: those of all owners but {@link Role#SERIALIZABLE}. A
- * transaction's lock on one row or key is hashed by that key. All others are ranges.
- * Not thread-safe.
+ * transaction's lock on one row or key is hashed by that key. All others are ranges. Not
+ * thread-safe.
  */
 final class RowLockIndex {
   /** The hashed locks, by table and key. */

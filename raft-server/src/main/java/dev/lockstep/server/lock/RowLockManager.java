@@ -1,6 +1,5 @@
 package dev.lockstep.server.lock;
 
-import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.List;

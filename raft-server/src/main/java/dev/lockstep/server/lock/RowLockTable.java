@@ -57,7 +57,8 @@ final class RowLockTable {
             return false;
           });
     } else if (readCommitted.find(
-            added.lock(), held -> held.owner().role == Role.BYPASS && breaks(held.lock(), added.lock()))
+            added.lock(),
+            held -> held.owner().role == Role.BYPASS && breaks(held.lock(), added.lock()))
         != null) {
       added.owner().broken = true;
     }
@@ -68,7 +69,9 @@ final class RowLockTable {
     return !row.isNewKey() || bypass.range().isOneRow();
   }
 
-  /** Removes a lock, and maybe others that the filter accepts. See {@link LocksByTable#removeIn}. */
+  /**
+   * Removes a lock, and maybe others that the filter accepts. See {@link LocksByTable#removeIn}.
+   */
   void remove(LockOwner owner, Lock lock, Predicate<Held> filter, Set<Object> cleaned) {
     if (lock.mode() == LockMode.ROW) {
       forUpdate.remove(lock.row());
@@ -139,7 +142,8 @@ final class RowLockTable {
   }
 
   boolean hasLockedRow(Lock lock) {
-    return readCommitted.find(lock, held -> held.owner().role == Role.READ_COMMITTED && !held.lock().isNewKey())
+    return readCommitted.find(
+            lock, held -> held.owner().role == Role.READ_COMMITTED && !held.lock().isNewKey())
         != null;
   }
 

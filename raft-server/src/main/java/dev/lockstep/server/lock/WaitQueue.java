@@ -2,7 +2,6 @@ package dev.lockstep.server.lock;
 
 import static com.google.common.base.Verify.verify;
 
-import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest.Conflict;
 import dev.lockstep.server.lock.LockRequest.Outcome;
 import java.util.ArrayDeque;

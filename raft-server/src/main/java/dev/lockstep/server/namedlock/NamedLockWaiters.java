@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * FIFO queues of the requests that wait for named locks. The head of a queue retries when the lock
- * is released, and also periodically, because lease expiry raises no event. So do those
- * that {@linkplain WaitsForGraph#mayPass may pass} it. Retries run on the timer thread.
- * Thread-safe; never blocks.
+ * is released, and also periodically, because lease expiry raises no event. So do those that
+ * {@linkplain WaitsForGraph#mayPass may pass} it. Retries run on the timer thread. Thread-safe;
+ * never blocks.
  */
 public final class NamedLockWaiters implements ReplicaListener {
   /**

@@ -13,8 +13,8 @@ import java.util.Set;
 
 /**
  * Which sessions wait for each other's named locks, at one moment. A request waits for the holders
- * that it conflicts with. A shared request also <i>yields</i> to the exclusive ones before it, which
- * would otherwise starve. Use it while the queues cannot change.
+ * that it conflicts with. A shared request also <i>yields</i> to the exclusive ones before it,
+ * which would otherwise starve. Use it while the queues cannot change.
  */
 final class WaitsForGraph {
   private record Wait(String lock, NamedLockRequest request) {}

@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * Tells which committed sequence a transaction means by a name. A sequence that the transaction has
- * created or restarted has no origin: it is the transaction's <em>own</em>, and nobody else sees its
- * numbers. Names are those of {@link SequenceChange}. Confined to the thread that runs the
+ * created or restarted has no origin: it is the transaction's <em>own</em>, and nobody else sees
+ * its numbers. Names are those of {@link SequenceChange}. Confined to the thread that runs the
  * transaction.
  */
 final class Origins {

@@ -76,7 +76,9 @@ final class RestartLocks {
     }
     Entry entry = entries.computeIfAbsent(sequence, _ -> new Entry());
     if (entry.restarter != null && !owner.equals(entry.restarter)) {
-      return entry.users.contains(owner) ? new Answer.Deadlock() : new Answer.Wait(entry.released.copy());
+      return entry.users.contains(owner)
+          ? new Answer.Deadlock()
+          : new Answer.Wait(entry.released.copy());
     }
     entry.restarter = owner;
     owner.sequences.add(sequence);

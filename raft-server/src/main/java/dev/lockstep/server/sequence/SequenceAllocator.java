@@ -109,7 +109,8 @@ public final class SequenceAllocator {
                     if (result instanceof CommandResult.OverBudget) {
                       drawn.completeExceptionally(new RefusedException(SCHEMA_CHANGED));
                     }
-                    List<NumberRange> ranges = rangesOf(List.of(Map.entry(sequence, count)), result);
+                    List<NumberRange> ranges =
+                        rangesOf(List.of(Map.entry(sequence, count)), result);
                     drawn.complete(ranges.isEmpty() ? null : ranges.get(0));
                   },
                   why -> drawn.completeExceptionally(new RefusedException(failureOf(why))));
@@ -297,11 +298,7 @@ public final class SequenceAllocator {
   }
 
   static StatementCommand returning(String sql, NumberRange unused) {
-    return update(
-        sql,
-        unused.first(),
-        unused.number(unused.count()),
-        unused.increment());
+    return update(sql, unused.first(), unused.number(unused.count()), unused.increment());
   }
 
   /** Proposes fast updates whose results do not matter. */

@@ -17,9 +17,9 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.workspace.SequenceReservations;
 import dev.lockstep.server.transaction.workspace.TransactionKeys;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -203,7 +203,9 @@ public final class SequenceSteps {
     if (firstRangeOf(name) == null) {
       String committed = sequences.committedTableOf(table);
       keys.completeFloor(table);
-      add(name, sequences.takeKeys(request, sequences.origins.of(name), committed, 1, keys.floor(table)));
+      add(
+          name,
+          sequences.takeKeys(request, sequences.origins.of(name), committed, 1, keys.floor(table)));
     }
     return answerWith(query, firstRangeOf(name));
   }
@@ -221,7 +223,8 @@ public final class SequenceSteps {
       throws RefusedException, SQLException, TransactionLostException, LockWaitException {
     String table = StepNumbers.tableOf(sequence);
     String state = table == null ? SequenceUpdate.ofState(sequence) : CounterUpdate.ofState(table);
-    List<StatementCommand> trial = new ArrayList<>(StatementCommand.withNumbers(write, rangesOfSequences()));
+    List<StatementCommand> trial =
+        new ArrayList<>(StatementCommand.withNumbers(write, rangesOfSequences()));
     trial.add(new StatementCommand(new StatementCall(state), Kind.QUERY, Rows.RESULT, 0));
     CommandResult result = active.statements().ask(trial);
     if (!(result instanceof CommandResult.Executed executed)) {

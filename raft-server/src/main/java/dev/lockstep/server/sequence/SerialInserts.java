@@ -9,8 +9,8 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.workspace.TransactionKeys;
 import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.workspace.TransactionKeys;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.facts.rows.SerialInsert.Keys;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
@@ -47,7 +47,10 @@ public final class SerialInserts {
   record Target(String table, String committedName, int keyDigest, Keys keys) {
     Target plus(Target other) {
       return new Target(
-          table, committedName, keyDigest == 0 ? other.keyDigest : keyDigest, keys.plus(other.keys));
+          table,
+          committedName,
+          keyDigest == 0 ? other.keyDigest : keyDigest,
+          keys.plus(other.keys));
     }
 
     /** Returns the name of the committed counter. */
@@ -190,8 +193,7 @@ public final class SerialInserts {
   }
 
   private static boolean mayInsert(AnalyzedStatement statement) {
-    return statement.kind() == StatementKind.DML
-        && StatementRunner.mayInsert(statement.sql());
+    return statement.kind() == StatementKind.DML && StatementRunner.mayInsert(statement.sql());
   }
 
   /** Returns the tables that the INSERTs go to, by their names in lower case. */

@@ -49,7 +49,9 @@ public final class SerialKeys {
     this.allocator = allocator;
   }
 
-  /** Takes consecutive spare keys above a floor, and returns the first; or 0 if there are too few. */
+  /**
+   * Takes consecutive spare keys above a floor, and returns the first; or 0 if there are too few.
+   */
   long takeSpare(TransactionKeys own, String table, long count, long floor)
       throws RefusedException, SQLException {
     Block block;

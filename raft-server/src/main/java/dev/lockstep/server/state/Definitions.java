@@ -1,8 +1,8 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Sets;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -33,7 +33,13 @@ public record Definitions(Map<String, Relation> relations) {
    * @param triggers the SQL of its triggers alone
    * @param hasUsersTrigger whether a user has written one of them, in SQLite's syntax
    */
-  public record Relation(long id, boolean isView, String sql, String attached, String triggers, boolean hasUsersTrigger) {}
+  public record Relation(
+      long id,
+      boolean isView,
+      String sql,
+      String attached,
+      String triggers,
+      boolean hasUsersTrigger) {}
 
   /**
    * The relations for which a statement may have other key ranges than before.
@@ -104,7 +110,8 @@ public record Definitions(Map<String, Relation> relations) {
     relations.forEach((name, relation) -> {
       if (name.equals(table)) {
         triggers.add(relation.triggers);
-      } else if (name.startsWith(InternalTables.TRIGGER_VIEW_PREFIX) && mayName(relation.sql, table)) {
+      } else if (name.startsWith(InternalTables.TRIGGER_VIEW_PREFIX)
+          && mayName(relation.sql, table)) {
         triggers.add(relation.sql);
       }
     });

@@ -6,7 +6,8 @@ import java.util.SortedMap;
 
 /**
  * Names the rows of shared locks. Each session that shares the lock {@code advisory:7} has a row of
- * its own, such as {@code advisory:7:shared:31}. The number is the log index that opened the session.
+ * its own, such as {@code advisory:7:shared:31}. The number is the log index that opened the
+ * session.
  */
 final class SharedHolds {
   private static final String INFIX = Advisory.SHARED + ":";

@@ -1,9 +1,9 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import com.google.common.base.Strings;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -80,7 +80,8 @@ public final class StoredSchema {
                   group_concat(sql, ';' ORDER BY name) FILTER (WHERE type = 'trigger'),
                   max(type = 'trigger' AND name NOT GLOB '%s*' AND name NOT GLOB '%s*')
                 FROM main.sqlite_schema GROUP BY 1
-                """.formatted(InternalTables.DERIVED_PREFIX, InternalTables.EXCLUSION_PREFIX))) {
+                """
+                    .formatted(InternalTables.DERIVED_PREFIX, InternalTables.EXCLUSION_PREFIX))) {
       while (rows.next()) {
         relations.put(
             rows.getString(1),
@@ -89,8 +90,8 @@ public final class StoredSchema {
                 rows.getBoolean(3),
                 Strings.nullToEmpty(rows.getString(4)),
                 Strings.nullToEmpty(rows.getString(5)),
- Strings.nullToEmpty(rows.getString(6)),
- rows.getBoolean(7)));
+                Strings.nullToEmpty(rows.getString(6)),
+                rows.getBoolean(7)));
       }
     }
     return new Definitions(Map.copyOf(relations));

@@ -67,7 +67,9 @@ record AutocommitSteps(
 
   /** Lets the driver send an autocommit request again if a repeated commit has met a conflict. */
   static ServerMessage answerOf(Commit commit, ServerMessage answer) {
-    return commit.transaction() == NUMBER && answer instanceof Failure failure && isConflict(failure)
+    return commit.transaction() == NUMBER
+            && answer instanceof Failure failure
+            && isConflict(failure)
         ? Failures.busy("the call has met a conflict")
         : answer;
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
@@ -11,10 +10,11 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.script.RowChoice;
 import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.RowLock;
@@ -54,9 +54,17 @@ final class LockingWriteSteps {
     StatementCall subquery =
         call(lock.query(Map.of()), Arrays.copyOf(given, lock.write().queryParameterCount()));
     StatementCommand query =
-        new StatementCommand(subquery, StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, 0, write.session())
+        new StatementCommand(
+                subquery,
+                StatementCommand.Kind.QUERY,
+                StatementCommand.Rows.RESULT,
+                0,
+                write.session())
             .withPlain(write.plain());
-    StepOutcome locked = transaction.statements().run(request.with(List.of(query), request.form(), request.choice()));
+    StepOutcome locked =
+        transaction
+            .statements()
+            .run(request.with(List.of(query), request.form(), request.choice()));
     if (!(locked instanceof Recorded)
         || !(locked.result() instanceof CommandResult.Executed executed)) {
       return locked;
@@ -64,7 +72,11 @@ final class LockingWriteSteps {
     StepOutcome result = null;
     try {
       StatementCommand ofRows = withRows(write, lock, serial, executed.results().get(0).rows());
-      result = transaction.statements().run(request.with(List.of(ofRows), new StepRequest.Plain(), new RowChoice(List.of())));
+      result =
+          transaction
+              .statements()
+              .run(
+                  request.with(List.of(ofRows), new StepRequest.Plain(), new RowChoice(List.of())));
       return result;
     } finally {
       if (!(result instanceof Recorded)) {

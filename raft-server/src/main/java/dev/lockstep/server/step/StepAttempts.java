@@ -1,7 +1,5 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
@@ -30,12 +28,13 @@ import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.sequence.TransactionSequences;
 import dev.lockstep.server.step.StepPlanner.EarlyPlan;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.script.RowChoice;
 import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.NoRoom;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.script.StepOutcome.RowLocked;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.pipeline.statement.NodeValues;
@@ -44,6 +43,7 @@ import dev.lockstep.sql.routine.step.StepwiseRequest;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
+import dev.lockstep.sql.runtime.routine.Op;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -99,7 +99,7 @@ final class StepAttempts {
       SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
-    
+
     Plan plan;
     try {
       plan = planner.plan(execute, earlyPlan, transaction);
@@ -269,7 +269,7 @@ final class StepAttempts {
   boolean replaysIdentically(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ActiveTransaction active = transaction.active();
-    
+
     StepOutcome result;
     long firstKey = 0;
     boolean isPlaceholder = false;
@@ -295,7 +295,8 @@ final class StepAttempts {
       KeyedStep keyed =
           given == 0 ? null : planner.keyed(plan, commands, given, serial, active.schema());
       firstKey = keyed == null ? 0 : given;
-      result = run(execute, plan, commands, serial, keyed, new RowChoice(step.lockedRows()), active);
+      result =
+          run(execute, plan, commands, serial, keyed, new RowChoice(step.lockedRows()), active);
       uses.noteResult(result, commands);
     } catch (RefusedException e) {
       // The replayed request was rejected. The replay is still valid if the original request failed
@@ -370,7 +371,8 @@ final class StepAttempts {
    *
    * @return empty if the error does not depend on the schema, or no longer occurs
    */
-  private static Optional<StepOutcome> refusal(RefusedException refused, Execute execute, ActiveTransaction active)
+  private static Optional<StepOutcome> refusal(
+      RefusedException refused, Execute execute, ActiveTransaction active)
       throws TransactionLostException, LockWaitException {
     String probe = refused.probe();
     if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
@@ -379,13 +381,19 @@ final class StepAttempts {
     StepOutcome result =
         active
             .statements()
-            .run(StepRequest.of(List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)), new StepRequest.IfFailing(), execute.calls().getFirst().sql()));
+            .run(
+                StepRequest.of(
+                    List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)),
+                    new StepRequest.IfFailing(),
+                    execute.calls().getFirst().sql()));
     return result.result() instanceof CommandResult.Executed
         ? Optional.empty()
         : Optional.of(result);
   }
 
-  private StepOutcome run(Execute execute, Plan plan,
+  private StepOutcome run(
+      Execute execute,
+      Plan plan,
       List<StatementCommand> commands,
       SerialInserts serial,
       KeyedStep keyed,
@@ -430,7 +438,8 @@ final class StepAttempts {
       return new StepRequest.Plain();
     }
     boolean namesRows = commands.size() == 1 && !active.isConfinedToSnapshot();
-    return new StepRequest.Sharing(namesRows ? plan.statements().getFirst().analyzed().sharedRows() : null);
+    return new StepRequest.Sharing(
+        namesRows ? plan.statements().getFirst().analyzed().sharedRows() : null);
   }
 
   /**

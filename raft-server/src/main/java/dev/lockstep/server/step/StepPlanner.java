@@ -18,10 +18,10 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.sequence.SerialInserts;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionSchema;
 import dev.lockstep.server.transaction.script.Translation;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
 import dev.lockstep.sql.facts.rows.RowAccesses;
@@ -35,7 +35,6 @@ import dev.lockstep.sql.runtime.routine.Op;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**

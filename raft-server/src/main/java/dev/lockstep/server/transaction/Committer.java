@@ -1,24 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.range.AppliedChanges;
-import dev.lockstep.server.transaction.state.BlockingBudget;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.script.LeaderSteps;
-import dev.lockstep.server.transaction.rows.ListedRows;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.state.LongReason;
-import dev.lockstep.server.transaction.workspace.LongWork;
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionStart;
-import dev.lockstep.server.transaction.state.TransactionState;
-import dev.lockstep.server.transaction.workspace.WriterSession;
-import dev.lockstep.server.command.RowListing;
-import dev.lockstep.server.execute.RowStorer;
-import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.protocol.HeldLocks;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
@@ -26,13 +7,31 @@ import dev.lockstep.server.apply.ExecutedEntry;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Mark;
+import dev.lockstep.server.command.RowListing;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Fuel;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowStorer;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.AppliedChanges;
+import dev.lockstep.server.transaction.rows.ListedRows;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.LeaderSteps;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.LongReason;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.workspace.LongWork;
+import dev.lockstep.server.transaction.workspace.WriterSession;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -78,7 +77,6 @@ public final class Committer {
   private final WriterSession session;
 
   private final LeaderSteps leaderSteps = new LeaderSteps();
-  
 
   /**
    * Whether no other write may enter the log between this transaction's validation and its commit.
@@ -137,7 +135,6 @@ public final class Committer {
     this.locks = locks;
     this.longWork = longWork;
     this.session = session;
-    
   }
 
   void note(StepCost cost) {
@@ -210,7 +207,7 @@ public final class Committer {
             steps.schema.triggerDigest(),
             answer,
             namedLocks,
- rows == null ? null : rows.listingOfEntry(context.replica.sessions().valuesOf(by)));
+            rows == null ? null : rows.listingOfEntry(context.replica.sessions().valuesOf(by)));
     if (!session.isLong()) {
       List<KeyRange> reads = rows == null ? steps.reads() : List.of();
       captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
@@ -236,13 +233,16 @@ public final class Committer {
   private ListedRows prepare()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     if (session.listsRows() && steps.schema.isOutdated()) {
-      session.run(List.of(), () -> {
-        session.validate();
-        return null;
-      });
+      session.run(
+          List.of(),
+          () -> {
+            session.validate();
+            return null;
+          });
     }
     ListedRows rows = session.listedRows();
-    needsHold = rows == null && (!leaderSteps.isEmpty() || (needsExactState && context.holds != null));
+    needsHold =
+        rows == null && (!leaderSteps.isEmpty() || (needsExactState && context.holds != null));
     if (rows != null) {
       return rows;
     }
@@ -388,7 +388,8 @@ public final class Committer {
       if (session.holdsCommit()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();
-        SessionValues after = listing == null ? script.values() : RowStorer.valuesAfter(listing, script.newRows());
+        SessionValues after =
+            listing == null ? script.values() : RowStorer.valuesAfter(listing, script.newRows());
         access.keep(new ExecutedEntry(entry, result, script.valuesBefore(), after));
       }
     } finally {

@@ -1,12 +1,12 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.NoteLockHolders;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,8 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * Prepares the open transactions for a change of the leader. Before a planned one, it lets the short
- * ones end. At all times, it keeps the log's note of {@link ReturningHolders} current. Thread-safe.
+ * Prepares the open transactions for a change of the leader. Before a planned one, it lets the
+ * short ones end. At all times, it keeps the log's note of {@link ReturningHolders} current.
+ * Thread-safe.
  */
 public final class Handover {
   /** The longest time for which open transactions delay a planned change. */

@@ -1,38 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.Conflict;
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.shared.Footprint;
-import dev.lockstep.server.transaction.workspace.FullReplayWorkspace;
-import dev.lockstep.server.transaction.script.LargeResult;
-import dev.lockstep.server.transaction.script.LeaderSteps;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.forupdate.LockingCall;
-import dev.lockstep.server.transaction.forupdate.LockingStep;
-import dev.lockstep.server.transaction.state.LongReason;
-import dev.lockstep.server.transaction.workspace.LongWork;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.workspace.PartialReplayWorkspace;
-import dev.lockstep.server.transaction.script.Postponement;
-import dev.lockstep.server.transaction.workspace.RetryPriority;
-import dev.lockstep.server.transaction.forupdate.RowFinder;
-import dev.lockstep.server.transaction.workspace.Savepoints;
-import dev.lockstep.server.transaction.script.ScriptSize;
-import dev.lockstep.server.transaction.workspace.SequenceReservations;
-import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.script.StepOutcome;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.script.StepRequest;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionState;
-import dev.lockstep.server.transaction.script.Workspace;
-import dev.lockstep.server.transaction.workspace.WriterSession;
-import dev.lockstep.server.transaction.workspace.WriterStep;
-import dev.lockstep.server.transaction.workspace.WriterWorkspace;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
@@ -45,8 +12,41 @@ import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.transaction.forupdate.LockingCall;
+import dev.lockstep.server.transaction.forupdate.LockingStep;
+import dev.lockstep.server.transaction.forupdate.RowFinder;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.LargeResult;
+import dev.lockstep.server.transaction.script.LeaderSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.Postponement;
+import dev.lockstep.server.transaction.script.ScriptSize;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.script.Workspace;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.Conflict;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.LongReason;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionState;
+import dev.lockstep.server.transaction.workspace.FullReplayWorkspace;
+import dev.lockstep.server.transaction.workspace.LongWork;
+import dev.lockstep.server.transaction.workspace.PartialReplayWorkspace;
+import dev.lockstep.server.transaction.workspace.RetryPriority;
+import dev.lockstep.server.transaction.workspace.Savepoints;
+import dev.lockstep.server.transaction.workspace.SequenceReservations;
+import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
+import dev.lockstep.server.transaction.workspace.WriterSession;
+import dev.lockstep.server.transaction.workspace.WriterStep;
+import dev.lockstep.server.transaction.workspace.WriterWorkspace;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
@@ -59,14 +59,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Admits each step of an {@link ActiveTransaction}, checks it against the size limits, and runs it
- * in the cheapest {@link Workspace} that will do. Confined to
- * the thread that runs the transaction.
+ * in the cheapest {@link Workspace} that will do. Confined to the thread that runs the transaction.
  */
 public final class StepRouter {
   private static final StepOutcome CANCELLED =
@@ -89,8 +87,6 @@ public final class StepRouter {
   private final WriterWorkspace fullReplay;
   private final RetryPriority priority;
   private final Committer committer;
-  
-
 
   private final Savepoints savepoints;
 
@@ -99,9 +95,6 @@ public final class StepRouter {
    * of unlimited size are enabled.
    */
   private Supplier<RowSink> sinks;
-
-
-
 
   StepRouter(
       TransactionContext context,
@@ -145,16 +138,11 @@ public final class StepRouter {
     }
   }
 
-
-
-
   /** Describes a step as the cause of a conflict, or returns null if it has not run. */
   public Conflict conflictAt(int position) {
     List<ExecutedStep> all = steps.list();
     return position < all.size() ? steps.conflictOf(all.get(position)) : null;
   }
-
-
 
   void endRequest() {
     steps.schema.forgetPlanned();
@@ -259,9 +247,11 @@ public final class StepRouter {
                 locking.loadTables();
                 locks.rows.prepare();
                 NewStep small =
-                    new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), step.cost());
+                    new NewStep(
+                        step.ranges(), step.bytes(), false, new LargeResult(null), step.cost());
                 return onWriter(
-                    small, (workspace, current) -> locking.run(workspace, current, request.choice()));
+                    small,
+                    (workspace, current) -> locking.run(workspace, current, request.choice()));
               });
     } catch (LockWaitException wait) {
       throw wait.withTimeout(lock.timeoutMillis());
@@ -310,7 +300,6 @@ public final class StepRouter {
     committer.leaderSteps().add(steps.count() - 1);
   }
 
-
   /**
    * Takes back the query that has just run, whose result the client must not have seen. Its locks
    * stay.
@@ -329,7 +318,8 @@ public final class StepRouter {
     locks.admit(statements.getFirst().call().sql());
   }
 
-  private StepOutcome runIfItFits(StepRequest request, List<StatementCommand> statements, Runner runner)
+  private StepOutcome runIfItFits(
+      StepRequest request, List<StatementCommand> statements, Runner runner)
       throws TransactionLostException, LockWaitException {
     int bytes;
     try {
@@ -346,12 +336,12 @@ public final class StepRouter {
     try {
       StepRanges ranges = rangesOf(statements);
       boolean ifFailing = request.form() instanceof StepRequest.IfFailing;
- NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), request.cost());
+      NewStep step = new NewStep(ranges, bytes, ifFailing, new LargeResult(sinks), request.cost());
       if (step.ranges().writes()) {
         locks.rows.prepare();
       }
       outcome = runner.run(step);
-      
+
     } catch (Interrupted e) {
       state.check();
       outcome = CANCELLED;
@@ -523,7 +513,10 @@ public final class StepRouter {
    * @param finalForm supplies the statements to run, once other writes are kept out
    */
   public CommandResult tryOut(
-      List<StatementCommand> write, int schemaVersion, StepCost cost, Supplier<List<StatementCommand>> finalForm)
+      List<StatementCommand> write,
+      int schemaVersion,
+      StepCost cost,
+      Supplier<List<StatementCommand>> finalForm)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());
     note(cost);

@@ -1,14 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.range.AppliedChanges;
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.shared.ProposedWrites;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionOptions;
-import dev.lockstep.server.transaction.state.TransactionStart;
-import dev.lockstep.server.transaction.state.TransactionState;
-import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.ReplicaListener;
@@ -21,8 +12,17 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.share.Share;
+import dev.lockstep.server.transaction.range.AppliedChanges;
+import dev.lockstep.server.transaction.shared.ProposedWrites;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LogHold;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.server.transaction.state.TransactionState.Phase;
+import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.nio.file.Path;
@@ -160,7 +160,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return begin(start, start.limits().cappedBy(limits()), context.options.stepMillisMax());
   }
 
-  public ActiveTransaction begin(TransactionStart start, TransactionLimits limits, long budgetMillis) {
+  public ActiveTransaction begin(
+      TransactionStart start, TransactionLimits limits, long budgetMillis) {
     context.counters.count(Event.BEGUN);
     ActiveTransaction transaction;
     synchronized (this) {
@@ -325,8 +326,12 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     // No lock has protected their rows from a restore, and their first queries are no steps.
     open.values().stream()
         .filter(each -> each.start.isolation() == Isolation.READ_COMMITTED)
-        .forEach(each -> each.state().endUnlessCommitting(new TransactionLostException(
-            SqlState.SERIALIZATION_FAILURE, "could not serialize access: the database was restored")));
+        .forEach(each ->
+            each.state()
+                .endUnlessCommitting(
+                    new TransactionLostException(
+                        SqlState.SERIALIZATION_FAILURE,
+                        "could not serialize access: the database was restored")));
     context.applied.forget(context.replica.appliedIndex());
     context.readers.closeUnused(reader -> true);
   }

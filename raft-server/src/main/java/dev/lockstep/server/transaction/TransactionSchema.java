@@ -1,13 +1,13 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.script.QuerySource;
-import dev.lockstep.server.transaction.state.SchemaChange;
-import dev.lockstep.server.transaction.script.SchemaDependencies;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.script.Translation;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.transaction.script.QuerySource;
+import dev.lockstep.server.transaction.script.SchemaDependencies;
+import dev.lockstep.server.transaction.script.Translation;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.SchemaChange;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.SerialInsert;
 import dev.lockstep.sql.pipeline.SchemaDescriber;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;

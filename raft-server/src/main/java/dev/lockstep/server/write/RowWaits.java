@@ -65,7 +65,9 @@ public final class RowWaits {
     return end;
   }
 
-  /** Like {@link #lock}, for a write that has turned out to be too large for a transaction. Blocks. */
+  /**
+   * Like {@link #lock}, for a write that has turned out to be too large for a transaction. Blocks.
+   */
   public void lockOrBypass(Request request, Execute write, Plan plan, boolean foreignKeys)
       throws RefusedException {
     lock(request, write, plan, Manner.WAIT_THEN_BYPASS, foreignKeys, true);

@@ -1,14 +1,14 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.ManualAlarm;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionOptions;
-import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.History;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.Limits;
@@ -28,6 +27,7 @@ import dev.lockstep.server.execute.StepNumbers;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionMode;
@@ -777,7 +777,10 @@ final class LogGenerator implements AutoCloseable {
         boolean takesKeys = analyzed.size() == 1 && !transaction.definesSchema();
         counts.step(
             transaction
-                .statements().run(StepRequest.of(takesKeys ? withSerialKeys(analyzed.get(0), commands) : commands))
+                .statements()
+                .run(
+                    StepRequest.of(
+                        takesKeys ? withSerialKeys(analyzed.get(0), commands) : commands))
                 .result());
       }
     } catch (StatementException e) {

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -13,6 +12,7 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.server.transaction.state.TransactionOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,10 +44,13 @@ final class SchemaProbeTest {
     try {
       return transaction
           .provisional
-          .statements().run(StepRequest.of(
-              List.of(
-                  new StatementCommand(
-                      new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)), new StepRequest.IfFailing()));
+          .statements()
+          .run(
+              StepRequest.of(
+                  List.of(
+                      new StatementCommand(
+                          new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)),
+                  new StepRequest.IfFailing()));
     } finally {
       transaction.provisional.endRequest();
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -11,12 +10,12 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.script.RowChoice;
-import dev.lockstep.server.transaction.state.RowLockedException;
 import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.script.StepOutcome.RowLocked;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.RowLockedException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -106,7 +105,9 @@ public final class TestTransaction {
     return send(() ->
         note(
             List.of(query),
-            provisional.statements().run(StepRequest.of(List.of(query), new StepRequest.Locking(locking.lock())))));
+            provisional
+                .statements()
+                .run(StepRequest.of(List.of(query), new StepRequest.Locking(locking.lock())))));
   }
 
   public TestTransaction sendCommit() {

@@ -207,7 +207,8 @@ final class CommandTest {
             TRANSACTION.steps(),
             0,
             answer,
-            HeldLocks.NONE, null),
+            HeldLocks.NONE,
+            null),
         "06 04 04 73686f70 "
             + SESSION_HEX
             + "06 e807 0000000000000003 00 08 01"
@@ -254,11 +255,24 @@ final class CommandTest {
   void aCommitOfListedRowsHasFixedBytes() {
     StatementCommand write = new StatementCommand(new StatementCall("I"), Kind.CHANGE);
     List<Step> steps = List.of(new Step(List.of(write, write), new Digest(0, 2)));
-    RowListing listing = new RowListing(List.of(new RowListing.OldRows("Q", List.of(-1L), 9)), 1, true, 2, 3);
+    RowListing listing =
+        new RowListing(List.of(new RowListing.OldRows("Q", List.of(-1L), 9)), 1, true, 2, 3);
 
     check(
         new TransactionCommand(
-            "shop", SESSION, 6, 1_000, 3, 0, 0, true, steps, 0, Done.INSTANCE, HeldLocks.NONE, listing),
+            "shop",
+            SESSION,
+            6,
+            1_000,
+            3,
+            0,
+            0,
+            true,
+            steps,
+            0,
+            Done.INSTANCE,
+            HeldLocks.NONE,
+            listing),
         "07 04 04 73686f70 "
             + SESSION_HEX
             + "06 e807 0000000000000003 00 10 01"

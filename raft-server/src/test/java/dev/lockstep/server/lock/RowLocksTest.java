@@ -121,7 +121,8 @@ final class RowLocksTest {
     keeps(carol, row("c"));
     LockOwner bypass = new LockOwner(4, Role.BYPASS);
 
-    assertThat(manager.rows().bypass(bypass, List.of(lock(CHANGED_ROW, "a"), lock(CHANGED_ROW, "b"))))
+    assertThat(
+            manager.rows().bypass(bypass, List.of(lock(CHANGED_ROW, "a"), lock(CHANGED_ROW, "b"))))
         .isNull();
     keeps(bob, row("b"));
 

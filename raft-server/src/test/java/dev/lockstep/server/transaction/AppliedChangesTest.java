@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.range.AppliedChanges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestReplica;
+import dev.lockstep.server.transaction.range.AppliedChanges;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.sql.SQLException;

@@ -1,11 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.autocommit.AutocommitLocks;
-import dev.lockstep.server.transaction.shared.Footprint;
-import dev.lockstep.server.transaction.forupdate.LockingClauses;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
@@ -15,8 +9,14 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.transaction.autocommit.AutocommitLocks;
 import dev.lockstep.server.transaction.autocommit.AutocommitLocks.Manner;
 import dev.lockstep.server.transaction.autocommit.AutocommitLocks.Next;
+import dev.lockstep.server.transaction.forupdate.LockingClauses;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +35,8 @@ final class AutocommitLocksTest extends TransactionFixture {
     given(
         "CREATE TABLE job (id INTEGER PRIMARY KEY, taken, n)",
         "CREATE TABLE queue (id INTEGER PRIMARY KEY, n)",
-        "CREATE TRIGGER passing AFTER UPDATE ON queue BEGIN UPDATE job SET n = 2 WHERE id = new.n; END",
+        "CREATE TRIGGER passing AFTER UPDATE ON queue BEGIN UPDATE job SET n = 2 WHERE id = new.n;"
+            + " END",
         "INSERT INTO queue VALUES (1, 0)",
         "CREATE TABLE attempt (job REFERENCES job)",
         "INSERT INTO job VALUES (1, 0, 0), (2, 0, 0)");

@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestReplica;
@@ -9,6 +8,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,12 @@ final class BlindInsertsTest extends TransactionFixture {
     KeyedInsert insert =
         cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
     KeyedStep step = new KeyedStep(TestReplica.statement(sql, new Object[] {value}), insert, 0);
-    transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step))).result());
+    transaction.send(() ->
+        transaction
+            .provisional
+            .statements()
+            .run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step)))
+            .result());
     assertThat(transaction.waits()).isFalse();
     return transaction.answer();
   }

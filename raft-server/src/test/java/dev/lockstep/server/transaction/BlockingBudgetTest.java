@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.BlockingBudget;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.transaction.state.BlockingBudget;
 import org.junit.jupiter.api.Test;
 
 final class BlockingBudgetTest {

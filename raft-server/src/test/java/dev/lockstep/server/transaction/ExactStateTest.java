@@ -1,11 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.script.RowChoice;
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.script.StepRequest;
-import dev.lockstep.server.transaction.autocommit.WriteTrial;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -14,10 +8,16 @@ import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
+import dev.lockstep.server.transaction.script.RowChoice;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.LogHold;
 import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,16 @@ final class ExactStateTest extends TransactionFixture {
     TestTransaction transaction = cluster.begin(alice);
     transaction
         .send(() -> {
-          StepRequest count = new StepRequest(List.of(TestReplica.statement(COUNT)), new StepRequest.Plain(), null, RECURSIVE, Map.of(), new RowChoice(List.of()), false, false);
+          StepRequest count =
+              new StepRequest(
+                  List.of(TestReplica.statement(COUNT)),
+                  new StepRequest.Plain(),
+                  null,
+                  RECURSIVE,
+                  Map.of(),
+                  new RowChoice(List.of()),
+                  false,
+                  false);
           return transaction.provisional.statements().run(count).result();
         })
         .answer();

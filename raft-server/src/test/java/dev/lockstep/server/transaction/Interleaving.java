@@ -1,8 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
@@ -22,6 +19,9 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;

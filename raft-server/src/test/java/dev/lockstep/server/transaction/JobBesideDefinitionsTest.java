@@ -1,14 +1,14 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.SchemaChange;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.SchemaChange;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

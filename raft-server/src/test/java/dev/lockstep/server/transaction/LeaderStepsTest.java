@@ -1,7 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,8 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;

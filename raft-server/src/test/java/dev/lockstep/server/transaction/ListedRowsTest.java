@@ -1,20 +1,18 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.BeforeEach;
-import dev.lockstep.server.command.CommandResult;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import dev.lockstep.server.apply.TestTransaction;
-import dev.lockstep.server.execute.TransactionLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
+import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit at READ COMMITTED stores the rows that its writes have produced, or runs its script. */
@@ -66,7 +64,6 @@ final class ListedRowsTest extends TransactionFixture {
   }
 
   private long scripts() {
-
 
     return cluster.counter("becameScripts");
   }
@@ -131,7 +128,8 @@ final class ListedRowsTest extends TransactionFixture {
         "CREATE TABLE other (n)"
       })
   void whatCannotBeListedRunsAsAScript(String write) throws Exception {
-    assertStoresWhatItsTextsDo("UPDATE item SET n = n + 1; " + write + "; UPDATE item SET n = 2 * n");
+    assertStoresWhatItsTextsDo(
+        "UPDATE item SET n = n + 1; " + write + "; UPDATE item SET n = 2 * n");
 
     assertThat(scripts()).isEqualTo(1);
   }
@@ -154,7 +152,6 @@ final class ListedRowsTest extends TransactionFixture {
     TestTransaction transaction = beginReadCommitted();
     transaction.step(insert);
     transaction.step("SELECT count(*) FROM item");
-    
 
     commitUntilDecided(transaction);
 
@@ -217,7 +214,8 @@ final class ListedRowsTest extends TransactionFixture {
 
     TestTransaction second = beginReadCommitted();
     second.step("UPDATE item SET n = 0 WHERE id = 1");
-    given("CREATE TRIGGER late AFTER UPDATE ON item BEGIN INSERT INTO note VALUES ('seen', 0); END");
+    given(
+        "CREATE TRIGGER late AFTER UPDATE ON item BEGIN INSERT INTO note VALUES ('seen', 0); END");
     commitUntilDecided(second);
 
     assertThat(stored("SELECT body FROM note")).containsExactly("seen");

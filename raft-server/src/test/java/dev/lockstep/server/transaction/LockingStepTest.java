@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -10,6 +9,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

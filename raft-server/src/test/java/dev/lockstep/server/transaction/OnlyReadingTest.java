@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
@@ -11,6 +10,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.transaction.script.StepRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,7 +155,12 @@ final class OnlyReadingTest extends TransactionFixture {
         transaction.send(sql);
       } else if (sql.startsWith("EXPLAIN")) {
         transaction.provisional.refresh(query, () -> false);
-        transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(query, new StepRequest.IfFailing())).result());
+        transaction.send(() ->
+            transaction
+                .provisional
+                .statements()
+                .run(StepRequest.of(query, new StepRequest.IfFailing()))
+                .result());
       } else {
         transaction.send(() -> transaction.take(query));
       }

@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.policy.Rule;
 import dev.lockstep.server.thread.ProcessorTime;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

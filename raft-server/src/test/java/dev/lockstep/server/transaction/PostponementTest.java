@@ -1,12 +1,12 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import org.junit.jupiter.api.Test;
 
 /** What a job at READ COMMITTED may see while its validation is postponed. */

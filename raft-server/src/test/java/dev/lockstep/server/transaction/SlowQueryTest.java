@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.BlockingBudget;
-import dev.lockstep.server.transaction.shared.SnapshotReaders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.policy.TransactionPolicy;
+import dev.lockstep.server.transaction.shared.SnapshotReaders;
+import dev.lockstep.server.transaction.state.BlockingBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

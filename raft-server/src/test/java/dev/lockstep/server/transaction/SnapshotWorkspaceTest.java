@@ -1,9 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.shared.SnapshotReader;
-import dev.lockstep.server.transaction.shared.SnapshotReaders;
-import dev.lockstep.server.transaction.script.StepRequest;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +7,10 @@ import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.shared.SnapshotReader;
+import dev.lockstep.server.transaction.shared.SnapshotReaders;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
@@ -184,7 +184,11 @@ final class SnapshotWorkspaceTest extends TransactionFixture {
   void queryWithoutAReadIndexMustHoldAtTheCommit() throws Exception {
     TestTransaction reader = begin(alice);
     reader.send(() ->
-        reader.provisional.statements().run(StepRequest.of(List.of(TestReplica.statement(balance(1))))).result());
+        reader
+            .provisional
+            .statements()
+            .run(StepRequest.of(List.of(TestReplica.statement(balance(1)))))
+            .result());
     given(TRANSFER);
 
     assertThat(reader.provisional.commitsAtOnce()).isFalse();

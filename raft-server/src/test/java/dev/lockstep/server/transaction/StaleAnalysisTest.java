@@ -1,8 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.autocommit.DryRun;
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.autocommit.WriteTrial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +8,9 @@ import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.transaction.autocommit.DryRun;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
+import dev.lockstep.server.transaction.script.StepCost;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

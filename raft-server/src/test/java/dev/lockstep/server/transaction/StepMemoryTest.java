@@ -1,8 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.script.StepRequest;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +13,9 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.transaction.script.StepOutcome.NoRoom;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
 import dev.lockstep.sql.runtime.connection.QueryMemory;
 import java.nio.file.Path;
 import java.util.AbstractList;
@@ -228,7 +228,8 @@ final class StepMemoryTest {
     assertThatThrownBy(() ->
             transaction
                 .provisional
-                .statements().run(StepRequest.of(List.of(new StatementCommand(call, Kind.CHANGE)))))
+                .statements()
+                .run(StepRequest.of(List.of(new StatementCommand(call, Kind.CHANGE)))))
         .isInstanceOfSatisfying(
             TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
     transaction.provisional.endRequest();

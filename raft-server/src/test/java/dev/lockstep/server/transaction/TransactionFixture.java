@@ -1,9 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.script.StepRequest;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +15,10 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.server.transaction.script.StepRequest;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;
@@ -106,7 +106,12 @@ abstract class TransactionFixture {
     KeyedInsert insert =
         cluster.leader.parts.analyzer.rowAccess(cluster.analyze(sql)).keyedInsert();
     KeyedStep step = new KeyedStep(TestReplica.statement(sql, value), insert, 0);
-    transaction.send(() -> transaction.provisional.statements().run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step))).result());
+    transaction.send(() ->
+        transaction
+            .provisional
+            .statements()
+            .run(StepRequest.of(step.withoutKeys(), new StepRequest.Keyed(step)))
+            .result());
     return step;
   }
 
@@ -118,7 +123,9 @@ abstract class TransactionFixture {
     cluster.assertEqual();
   }
 
-  /** Commits as a node does, which proposes anew what replicas return. Gives the number of entries. */
+  /**
+   * Commits as a node does, which proposes anew what replicas return. Gives the number of entries.
+   */
   final int commitUntilDecided(TestTransaction transaction) throws Exception {
     for (int entries = 1; ; entries++) {
       assertThat(transaction.commit()).as("a commit is proposed").isTrue();

@@ -1,14 +1,14 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
-import dev.lockstep.server.transaction.state.TransactionView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionOptions;
-import dev.lockstep.server.transaction.autocommit.WriteTrial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
@@ -20,6 +15,11 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.transaction.autocommit.WriteTrial;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.runtime.function.RandomKey;
 import java.nio.file.Path;

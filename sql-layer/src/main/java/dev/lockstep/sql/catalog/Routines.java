@@ -15,8 +15,6 @@ import java.util.function.Supplier;
 /** The routines and function triggers of one {@link Schema}. Names are compared without case. */
 public final class Routines {
 
-
-
   /** The routines of each name in lower case. */
   private final Map<String, List<SchemaObject>> overloads = new TreeMap<>();
 

@@ -149,7 +149,8 @@ final class LockedTables {
           sources.add(new Source(join.alias(), inner.table(), inner.join()));
         }
       } else if (join.source() instanceof QueryTree.Named named) {
-        boolean isCommon = named.schema() == null && common.containsKey(SqlNames.lower(named.name()));
+        boolean isCommon =
+            named.schema() == null && common.containsKey(SqlNames.lower(named.name()));
         sources.add(
             new Source(
                 Objects.requireNonNullElse(join.alias(), named.name()),

@@ -248,13 +248,16 @@ public final class SqliteCompiler {
    */
   AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
     String guarded = StandardSql.guardedTruncation(delete.sql(), catalog());
-    AnalyzedStatement checked = guarded == null ? delete : facts(
-                StatementShape.of(guarded),
-                true,
-                NodeValues.NONE,
-                Program.explain(connection, guarded),
-                null)
-            .withPlain(delete.plain());
+    AnalyzedStatement checked =
+        guarded == null
+            ? delete
+            : facts(
+                    StatementShape.of(guarded),
+                    true,
+                    NodeValues.NONE,
+                    Program.explain(connection, guarded),
+                    null)
+                .withPlain(delete.plain());
     return checked.asEmptying();
   }
 

@@ -85,11 +85,10 @@ final class LeaderChangeLocksIT {
       await()
           .atMost(PATIENCE)
           .ignoreExceptions()
-          .until(
-              () -> {
-                cluster.transferLeadership(follower);
-                return true;
-              });
+          .until(() -> {
+            cluster.transferLeadership(follower);
+            return true;
+          });
       return;
     } else if (how.equals("stop")) {
       cluster.stop(leader);
@@ -125,14 +124,13 @@ final class LeaderChangeLocksIT {
     Future<Integer> waiting = threads.submit(() -> run(standby, LOCK));
     Future<?> writing = threads.submit(() -> run(writer, "UPDATE seat SET n = n + 1 WHERE id = 1"));
     Future<Boolean> hasPolled =
-        threads.submit(
-            () -> {
-              while (!isOver.get() && run(poller, LOCK + " SKIP LOCKED") < 0) {
-                poller.rollback();
-                Thread.sleep(20);
-              }
-              return !isOver.get();
-            });
+        threads.submit(() -> {
+          while (!isOver.get() && run(poller, LOCK + " SKIP LOCKED") < 0) {
+            poller.rollback();
+            Thread.sleep(20);
+          }
+          return !isOver.get();
+        });
     if (how.equals("kill")) {
       await().atMost(PATIENCE).until(isNoted::get);
       run(connect(true, ""), "UPDATE seat SET n = 0 WHERE id = 2");
@@ -162,17 +160,16 @@ final class LeaderChangeLocksIT {
     for (int i = 0; i < 6; i++) {
       Connection client = connect(false, "");
       clients.add(
-          threads.submit(
-              () -> {
-                while (!isOver.get()) {
-                  int n = run(client, LOCK);
-                  Thread.sleep(20);
-                  run(client, "UPDATE seat SET n = " + (n + 1) + " WHERE id = 1");
-                  client.commit();
-                  commits.incrementAndGet();
-                }
-                return null;
-              }));
+          threads.submit(() -> {
+            while (!isOver.get()) {
+              int n = run(client, LOCK);
+              Thread.sleep(20);
+              run(client, "UPDATE seat SET n = " + (n + 1) + " WHERE id = 1");
+              client.commit();
+              commits.incrementAndGet();
+            }
+            return null;
+          }));
     }
     await().atMost(PATIENCE).until(() -> commits.get() > 10);
 

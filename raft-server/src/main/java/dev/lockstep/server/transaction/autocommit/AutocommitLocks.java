@@ -1,12 +1,5 @@
 package dev.lockstep.server.transaction.autocommit;
 
-import dev.lockstep.server.transaction.shared.Footprint;
-import dev.lockstep.server.transaction.forupdate.LockingClauses;
-import dev.lockstep.server.transaction.shared.ProposedWrites;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
@@ -17,6 +10,13 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockOwner.Role;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.server.transaction.forupdate.LockingClauses;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.shared.ProposedWrites;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.sql.SQLException;
@@ -64,7 +64,9 @@ public final class AutocommitLocks implements AutoCloseable {
 
     /** A write with SKIP LOCKED or NOWAIT, which only a transaction can honour. */
     AVOID,
-    /** A write that no transaction can run: it waits for earlier holders, and breaks later locks. */
+    /**
+     * A write that no transaction can run: it waits for earlier holders, and breaks later locks.
+     */
     WAIT_THEN_BYPASS
   }
 

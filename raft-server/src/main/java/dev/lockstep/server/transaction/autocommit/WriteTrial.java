@@ -1,21 +1,21 @@
 package dev.lockstep.server.transaction.autocommit;
 
-import dev.lockstep.server.transaction.ActiveTransaction;
-import dev.lockstep.server.transaction.state.BlockingBudget;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.workspace.LongWork;
-import dev.lockstep.server.transaction.script.StepCost;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.legacy.OperationBudget;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.server.transaction.script.StepCost;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.workspace.LongWork;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import java.util.function.Predicate;
@@ -80,7 +80,7 @@ public final class WriteTrial implements AutoCloseable {
             LIMITS,
             hasLoop(command) ? BlockingBudget.LOOP_MILLIS : BlockingBudget.DEFAULT_MILLIS);
     transaction.beginRequest();
-    
+
     transaction.allow(timeoutMillis);
   }
 
@@ -128,7 +128,9 @@ public final class WriteTrial implements AutoCloseable {
         return transaction
             .statements()
             .tryOut(
-                original.statements(), schemaVersion, cost,
+                original.statements(),
+                schemaVersion,
+                cost,
                 () -> {
                   command = finish.apply(original);
                   return command.statements();

@@ -1,13 +1,13 @@
 package dev.lockstep.server.transaction.forupdate;
 
-import dev.lockstep.server.transaction.locking.RowLocks;
-import dev.lockstep.server.transaction.locking.RowWatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.PartObserver;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.transaction.locking.RowLocks;
+import dev.lockstep.server.transaction.locking.RowWatch;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.RowLock;

@@ -1,32 +1,28 @@
 package dev.lockstep.server.transaction.forupdate;
 
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.script.RowChoice;
-import dev.lockstep.server.transaction.state.RowLockedException;
-import dev.lockstep.server.transaction.script.ScriptSize;
-import dev.lockstep.server.transaction.script.StepOutcome;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.workspace.WriterSession;
-import dev.lockstep.server.transaction.workspace.WriterWorkspace;
-import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.StatementRefused;
-import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.lock.Lock;
-import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.RowChoice;
+import dev.lockstep.server.transaction.script.ScriptSize;
+import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.RowLocked;
 import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.RowLockedException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.workspace.WriterSession;
+import dev.lockstep.server.transaction.workspace.WriterWorkspace;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.pipeline.statement.RowLock.WhenTaken;
@@ -55,7 +51,6 @@ public final class LockingStep {
   private final WriterSession session;
   private final RowLock lock;
   private final RowFinder finder;
-  
 
   public LockingStep(
       TransactionContext context,

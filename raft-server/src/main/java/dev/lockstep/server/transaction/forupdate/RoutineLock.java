@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction.forupdate;
 
-import dev.lockstep.server.transaction.script.RowChoice;
-import dev.lockstep.server.transaction.range.SkippingPart;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.transaction.range.SkippingPart;
+import dev.lockstep.server.transaction.script.RowChoice;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import java.sql.SQLException;

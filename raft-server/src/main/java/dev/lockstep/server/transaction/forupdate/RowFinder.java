@@ -1,15 +1,15 @@
 package dev.lockstep.server.transaction.forupdate;
 
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.shared.SnapshotReader;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.workspace.WriterSession;
 import dev.lockstep.protocol.LockedRows;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.shared.SnapshotReader;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.workspace.WriterSession;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.runtime.failure.SqlErrors;

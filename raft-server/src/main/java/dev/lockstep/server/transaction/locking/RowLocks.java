@@ -1,18 +1,18 @@
 package dev.lockstep.server.transaction.locking;
 
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.shared.Footprint;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.shared.ProposedWrites;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.lock.RowLockManager;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.shared.Footprint;
+import dev.lockstep.server.transaction.shared.ProposedWrites;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RowCapture;
 import java.sql.SQLException;
@@ -77,7 +77,6 @@ public final class RowLocks {
   public boolean areIntact() {
     return !hasGaps && !isDistrusted && !owner.isBroken();
   }
-
 
   /** Records {@link #claims}. Certification protects them, and the commit breaks their locks. */
   public void claim(List<KeyRange> unlocked) {
@@ -180,7 +179,6 @@ public final class RowLocks {
     noteLocked(kept);
     manager.keep(owner, kept);
   }
-
 
   /** Locks what a serializable write has changed, so that FOR UPDATE cannot take it. */
   public void pin(List<KeyRange> changes, StepRanges step) {

@@ -1,13 +1,13 @@
 package dev.lockstep.server.transaction.locking;
 
-import dev.lockstep.server.transaction.shared.SnapshotReader;
-import dev.lockstep.server.transaction.shared.SnapshotReaders;
-import dev.lockstep.server.transaction.range.StepRanges;
 import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.shared.SnapshotReader;
+import dev.lockstep.server.transaction.shared.SnapshotReaders;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.Obstacles;
 import dev.lockstep.sql.facts.rows.RowCapture;

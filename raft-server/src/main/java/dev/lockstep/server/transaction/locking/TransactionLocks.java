@@ -1,12 +1,5 @@
 package dev.lockstep.server.transaction.locking;
 
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.state.RowLockedException;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionMode;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.lock.Lock;
@@ -18,7 +11,14 @@ import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.policy.Profile;
 import dev.lockstep.server.policy.Site;
 import dev.lockstep.server.policy.TransactionPolicy.Admission;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.RowLockedException;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionMode;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RangeIndex;
 import dev.lockstep.sql.pipeline.statement.RowLock;

@@ -161,7 +161,8 @@ public final class AppliedChanges {
    * Returns the key ranges changed by the log entries from {@code after} (exclusive) to {@code
    * last} (inclusive).
    */
-  public List<KeyRange> between(long after, long last, StepRanges.Source source) throws SQLException {
+  public List<KeyRange> between(long after, long last, StepRanges.Source source)
+      throws SQLException {
     List<Entry> found = entriesBetween(after, last);
     if (found == null) {
       return EVERYTHING;

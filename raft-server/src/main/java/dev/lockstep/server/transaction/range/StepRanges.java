@@ -1,12 +1,8 @@
 package dev.lockstep.server.transaction.range;
 
-import java.util.Objects;
-import dev.lockstep.sql.runtime.routine.Op;
-import dev.lockstep.sql.runtime.routine.RoutineProgram;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import dev.lockstep.protocol.StatementCall;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.sql.ddl.hint.Hints;
@@ -14,9 +10,12 @@ import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.determinism.PragmaRules;
 import dev.lockstep.sql.facts.rows.ExistingRows;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.RowLayout;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.routine.Op;
+import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.SQLException;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -46,7 +46,8 @@ public record StepRanges(
     StatementRanges of(String sql) throws SQLException;
   }
 
-  public static StepRanges of(List<StatementCommand> statements, Source source) throws SQLException {
+  public static StepRanges of(List<StatementCommand> statements, Source source)
+      throws SQLException {
     List<StatementRanges> ranges = new ArrayList<>(statements.size());
     for (StatementCommand statement : statements) {
       boolean hasRanges = statement.kind() == Kind.CHANGE || isSelect(statement);
@@ -220,7 +221,11 @@ public record StepRanges(
 
   /** See {@link StatementRanges#layoutOf}. */
   public RowLayout layoutOf(String table) {
-    return ranges.stream().map(each -> each.layoutOf(table)).filter(Objects::nonNull).findFirst().orElse(null);
+    return ranges.stream()
+        .map(each -> each.layoutOf(table))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   public boolean mayGiveRowid(String table) {
@@ -239,7 +244,8 @@ public record StepRanges(
   /** Widens the reads of written tables to all columns, since a row is listed as a whole. */
   public List<KeyRange> withWholeRows(List<KeyRange> reads) {
     return reads.stream()
-        .map(read -> read.isCounter() || layoutOf(read.table()) == null ? read : read.withAllColumns())
+        .map(read ->
+            read.isCounter() || layoutOf(read.table()) == null ? read : read.withAllColumns())
         .toList();
   }
 
@@ -251,7 +257,10 @@ public record StepRanges(
       Map<String, StatementRanges> parts = ranges.get(i).parts();
       String sql = ranges.get(i).rowByRow();
       if (parts != null && Iterables.any(parts.values(), part -> part.rowByRow() != null)) {
-        sql = RoutineProgram.parse(call.sql()).mapSql(part -> rowByRow(part, parts.get(part.text()))).text();
+        sql =
+            RoutineProgram.parse(call.sql())
+                .mapSql(part -> rowByRow(part, parts.get(part.text())))
+                .text();
       }
       if (sql != null) {
         all.set(i, all.get(i).withCall(call.withSql(sql)));
@@ -261,7 +270,9 @@ public record StepRanges(
   }
 
   private static Op.Sql rowByRow(Op.Sql part, StatementRanges ranges) {
-    return ranges == null || ranges.rowByRow() == null ? part : part.with(ranges.rowByRow(), part.arguments());
+    return ranges == null || ranges.rowByRow() == null
+        ? part
+        : part.with(ranges.rowByRow(), part.arguments());
   }
 
   public boolean seesRowidsOf(String table) {

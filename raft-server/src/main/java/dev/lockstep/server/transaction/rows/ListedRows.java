@@ -1,42 +1,42 @@
 package dev.lockstep.server.transaction.rows;
 
+import com.google.common.collect.Iterables;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.server.command.RowListing;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowImages;
+import dev.lockstep.server.execute.RowStorer;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.state.Definitions;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.server.transaction.script.ExecutedStep;
 import dev.lockstep.server.transaction.script.ExecutedSteps;
 import dev.lockstep.server.transaction.script.ListedStep;
 import dev.lockstep.server.transaction.script.RowKey;
 import dev.lockstep.server.transaction.shared.SnapshotReader;
-import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.server.transaction.shared.TransactionContext;
-import java.util.regex.Pattern;
+import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.stream.Collectors;
-import dev.lockstep.server.state.Definitions;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.function.IntPredicate;
-import dev.lockstep.server.execute.Interrupted;
-import com.google.common.collect.Iterables;
-import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.List;
-import dev.lockstep.server.lock.Lock;
 import java.util.Map;
 import java.util.Objects;
-import dev.lockstep.protocol.ProtocolException;
-import dev.lockstep.server.execute.RowImages;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import dev.lockstep.server.command.RowListing;
-import dev.lockstep.server.execute.RowStorer;
-import java.sql.SQLException;
-import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.server.state.SessionValues;
 import java.util.Set;
-import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.server.command.TransactionCommand.Step;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * The rows that a transaction at READ COMMITTED has written. As long as it has them, replays and the
- * commit store these rows, and no statement runs a second time. Confined to the thread that runs the
- * transaction, which must hold the write connection for all but the entry.
+ * The rows that a transaction at READ COMMITTED has written. As long as it has them, replays and
+ * the commit store these rows, and no statement runs a second time. Confined to the thread that
+ * runs the transaction, which must hold the write connection for all but the entry.
  */
 public final class ListedRows {
   /** The memory of a listed row beside its values. */
@@ -56,14 +56,10 @@ public final class ListedRows {
   /** The tables with listed rows. */
   private final Set<String> tables = new HashSet<>();
 
-  
-
   /** The definitions under which the rows are known to be right. */
   private Definitions definitions;
 
   private boolean hasMetDefinition;
-
-  
 
   private long nextNumber = 1;
   private long bytes;
@@ -88,7 +84,7 @@ public final class ListedRows {
     }
     hasMetDefinition |= !tables.isEmpty();
     return Iterables.all(
-            tables, table -> now.keepsRowsOf(table, former) && now.keepsTriggersOf(table, former));
+        tables, table -> now.keepsRowsOf(table, former) && now.keepsTriggersOf(table, former));
   }
 
   /** Whether the definitions have changed since the first row was listed. */
@@ -166,20 +162,22 @@ public final class ListedRows {
         && !(layout.hasDeclaredRowid() && write.firesTriggersOf(table));
   }
 
-  /** Adds the rows of a write that has become a step. Returns false if there is no room for them. */
+  /**
+   * Adds the rows of a write that has become a step. Returns false if there is no room for them.
+   */
   public boolean add(ExecutedStep step, StepListing listing, ScriptContext inPlace) {
     step.listed = listing.listed;
     listing.images.forEach((row, image) -> versions.add(row, step, image));
     listing.found.forEach(row -> oldRows.add(row.layout(), row.key(), row.image()));
-    Set<String> withNewRows = listing.newRows.keySet().stream().map(RowKey::table).collect(Collectors.toSet());
+    Set<String> withNewRows =
+        listing.newRows.keySet().stream().map(RowKey::table).collect(Collectors.toSet());
     for (RowLayout layout : listing.tables) {
       tables.add(layout.table());
       if (withNewRows.contains(layout.table())) {
         versions.noteNewRowsIn(layout);
       }
-      
     }
-    
+
     nextNumber += listing.newRows.size();
     if (inPlace != null) {
       listing.newRows.forEach((row, rowid) -> inPlace.newRows().add(row.id(), rowid, 1));
@@ -237,7 +235,8 @@ public final class ListedRows {
       return false;
     }
     RowKey key = new RowKey(layout.table(), (Long) row.uniqueKey(), false);
-    Object[] image = oldRows.has(key) || versions.of(key) != null ? null : readCommitted(layout, key.id());
+    Object[] image =
+        oldRows.has(key) || versions.of(key) != null ? null : readCommitted(layout, key.id());
     if (image != null) {
       oldRows.add(layout, key, image);
       tables.add(layout.table());
@@ -294,6 +293,7 @@ public final class ListedRows {
         totalChanges += step.listed.moreChanges();
       }
     }
-    return new RowListing(oldRows.forEntry(), lastInsert.id(), lastInsert.isNew(), changes, totalChanges);
+    return new RowListing(
+        oldRows.forEntry(), lastInsert.id(), lastInsert.isNew(), changes, totalChanges);
   }
 }

@@ -1,14 +1,14 @@
 package dev.lockstep.server.transaction.rows;
 
+import dev.lockstep.server.command.RowListing;
+import dev.lockstep.server.execute.RowImages;
 import dev.lockstep.server.transaction.script.RowKey;
+import dev.lockstep.sql.facts.rows.RowLayout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.server.execute.RowImages;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import dev.lockstep.server.command.RowListing;
 import java.util.Set;
 
 /**
@@ -57,7 +57,8 @@ final class OldRows {
 
   List<RowListing.OldRows> forEntry() {
     List<RowListing.OldRows> all = new ArrayList<>();
-    byQuery.forEach((query, rows) -> all.add(new RowListing.OldRows(query, rows.rowids, rows.digest)));
+    byQuery.forEach(
+        (query, rows) -> all.add(new RowListing.OldRows(query, rows.rowids, rows.digest)));
     return all;
   }
 }

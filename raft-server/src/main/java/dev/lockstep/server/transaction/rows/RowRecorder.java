@@ -1,23 +1,23 @@
 package dev.lockstep.server.transaction.rows;
 
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.RowImages;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.execute.WriteObserver;
+import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.transaction.locking.RowLocks;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.InternalTables;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.function.Function;
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import java.util.List;
-import dev.lockstep.server.execute.RowImages;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import java.sql.SQLException;
+import java.util.function.Function;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteUpdateListener;
-import dev.lockstep.server.execute.ScriptContext;
-import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.WriteObserver;
 import org.sqlite.SQLiteUpdateListener.Type;
 
 /**

@@ -1,22 +1,22 @@
 package dev.lockstep.server.transaction.rows;
 
-import dev.lockstep.server.transaction.script.RowKey;
-import java.util.ArrayList;
-import java.util.BitSet;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.protocol.Limits;
+import dev.lockstep.server.command.SessionContext;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.RowStorer;
+import dev.lockstep.server.transaction.script.RowKey;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.protocol.NumberRange;
 import java.util.Objects;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import dev.lockstep.server.execute.RowStorer;
-import dev.lockstep.server.command.SessionContext;
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.server.command.TransactionCommand.Step;
 
 /** Turns the changed rows of one step into the statements that {@link RowStorer} runs. */
 final class RowStatements {
@@ -116,7 +116,9 @@ final class RowStatements {
     if (sql != null) {
       append(
           new StatementCall(sql, rows),
-          firstKey.isNew() ? List.of(new NumberRange("", firstKey.id(), 1, rows.size())) : List.of());
+          firstKey.isNew()
+              ? List.of(new NumberRange("", firstKey.id(), 1, rows.size()))
+              : List.of());
       sql = null;
       rows = new ArrayList<>(1);
     }

@@ -1,15 +1,15 @@
 package dev.lockstep.server.transaction.rows;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.lockstep.server.execute.NewRows;
 import dev.lockstep.server.transaction.script.ExecutedStep;
 import dev.lockstep.server.transaction.script.RowKey;
+import dev.lockstep.sql.facts.rows.RowLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.server.execute.NewRows;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 
 /** The rows that a transaction has written, as its steps have left them. */
 final class RowVersions {
@@ -68,7 +68,8 @@ final class RowVersions {
     if (!withNewRows.containsKey(present.table())) {
       return present;
     }
-    unindexed.forEach(row -> byRowid.put(new RowKey(row.table(), rowids.rowidOf(row.id()), false), row));
+    unindexed.forEach(
+        row -> byRowid.put(new RowKey(row.table(), rowids.rowidOf(row.id()), false), row));
     unindexed.clear();
     for (RowKey row : byRowid.get(present).reversed()) {
       Version version = of(row);

@@ -1,16 +1,16 @@
 package dev.lockstep.server.transaction.rows;
 
-import java.util.HashMap;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.sql.facts.rows.RowLayout;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import dev.lockstep.server.transaction.rows.RowStatements.Transition;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Orders the rows of a table that refers to itself. A foreign key is checked at the end of a

@@ -1,26 +1,26 @@
 package dev.lockstep.server.transaction.rows;
 
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.NewRows;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.transaction.rows.RowRecorder.Change;
+import dev.lockstep.server.transaction.rows.RowStatements.Transition;
 import dev.lockstep.server.transaction.script.ListedStep;
 import dev.lockstep.server.transaction.script.RowKey;
+import dev.lockstep.sql.facts.rows.RowLayout;
+import dev.lockstep.sql.runtime.function.TakenNumbers;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.function.IntPredicate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.server.execute.NewRows;
-import java.util.function.Predicate;
-import dev.lockstep.sql.facts.rows.RowLayout;
-import java.sql.SQLException;
-import dev.lockstep.server.state.SessionValues;
 import java.util.Set;
-import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.runtime.function.TakenNumbers;
-import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.transaction.rows.RowRecorder.Change;
-import dev.lockstep.server.transaction.rows.RowStatements.Transition;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.sqlite.SQLiteUpdateListener.Type;
 
 /**
@@ -89,7 +89,8 @@ public final class StepListing {
     lastInsertRowid = after.lastInsertRowid();
     for (RowRecorder.Effect effect : effects) {
       switch (effect) {
-        case RowRecorder.Queuing(StatementCall call, long count) -> statements.addQueuing(call, count);
+        case RowRecorder.Queuing(StatementCall call, long count) ->
+            statements.addQueuing(call, count);
         case RowRecorder.Execution(StatementCommand statement, List<Change> changes) -> {
           List<Transition> transitions = new ArrayList<>(changes.size());
           for (Change change : changes) {

@@ -1,15 +1,15 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.range.StepRanges;
-import java.util.stream.Collectors;
-import dev.lockstep.server.command.StatementCommand;
 import com.google.common.collect.Iterables;
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -141,7 +141,11 @@ public final class ExecutedStep {
 
   /** Whether this step names each stored row that it changes, and an earlier run has changed it. */
   public boolean changesOnly(List<KeyRange> earlier) {
-    Set<KeyRange> rows = earlier.stream().filter(KeyRange::namesRow).map(KeyRange::rowAlone).collect(Collectors.toSet());
+    Set<KeyRange> rows =
+        earlier.stream()
+            .filter(KeyRange::namesRow)
+            .map(KeyRange::rowAlone)
+            .collect(Collectors.toSet());
     return changes.stream()
         .filter(change -> !change.isCounter())
         .filter(change -> change.table() == null || !appendedTables.contains(change.table()))

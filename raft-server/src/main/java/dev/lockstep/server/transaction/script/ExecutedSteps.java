@@ -1,15 +1,14 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.state.Conflict;
-import dev.lockstep.server.transaction.range.StepRanges;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.policy.TransactionPolicy;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.state.Conflict;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -57,7 +56,8 @@ public final class ExecutedSteps {
    * @param reserveMemory tries to set the transaction's memory reservation to the given number of
    *     bytes
    */
-  public ExecutedSteps(TransactionLimits limits, SchemaDependencies schema, LongPredicate reserveMemory) {
+  public ExecutedSteps(
+      TransactionLimits limits, SchemaDependencies schema, LongPredicate reserveMemory) {
     this.schema = schema;
     this.limits = limits;
     this.size = new ScriptSize(limits, reserveMemory);
@@ -72,7 +72,6 @@ public final class ExecutedSteps {
     return size.admit(count, stepBytes);
   }
 
-
   /** Frees the listed rows of all steps. */
   public void dropRows() {
     steps.forEach(step -> step.listed = null);
@@ -83,7 +82,6 @@ public final class ExecutedSteps {
   public boolean reserveHeap(long bytes) {
     return size.addHeap(count, bytes);
   }
-
 
   /** Names the client's text for the next step; null if it is unknown. */
   public void expect(String sql) {
@@ -98,7 +96,8 @@ public final class ExecutedSteps {
     return StepDependencies.namesRowid(step)
         && (clientSql == null
             || StepDependencies.namesRowid(clientSql)
-            || Iterables.any(step.statements(), each -> each.rows() == StatementCommand.Rows.GENERATED_KEYS));
+            || Iterables.any(
+                step.statements(), each -> each.rows() == StatementCommand.Rows.GENERATED_KEYS));
   }
 
   /** Describes the request in progress as the cause of a conflict. */

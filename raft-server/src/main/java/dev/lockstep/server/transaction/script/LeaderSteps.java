@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.Committer;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
@@ -8,6 +7,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.StepDigest;
+import dev.lockstep.server.transaction.Committer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

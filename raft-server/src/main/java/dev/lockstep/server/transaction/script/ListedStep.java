@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction.script;
 
-import java.util.List;
+import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.runtime.function.TakenNumbers;
-import dev.lockstep.server.command.TransactionCommand.Step;
+import java.util.List;
 
 /**
  * What a write has done in its first run, in the form that replays and the commit store.

@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Command;
@@ -10,6 +9,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,8 @@ import java.util.List;
  * @param bytes the step's encoded size in the log
  * @param ifFailing whether the step is recorded only if it fails
  */
-public record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult large, StepCost cost) {
+public record NewStep(
+    StepRanges ranges, int bytes, boolean ifFailing, LargeResult large, StepCost cost) {
   public List<StatementCommand> statements() {
     return ranges.statements();
   }

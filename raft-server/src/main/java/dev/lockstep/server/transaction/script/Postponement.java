@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.state.TransactionStart;
 
 /**
  * Says whether a step may run although the earlier steps of its transaction are not validated. A

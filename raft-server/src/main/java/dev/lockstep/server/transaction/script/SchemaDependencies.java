@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.state.SchemaChange;
 import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.transaction.state.SchemaChange;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -175,7 +175,8 @@ public final class SchemaDependencies {
    * columns or its kind would differ there. A write that means something else there stays as it is:
    * its guard refuses it, and the driver sends it again.
    */
-  public NewStep translated(NewStep step, Connection connection, int schemaVersion) throws SQLException {
+  public NewStep translated(NewStep step, Connection connection, int schemaVersion)
+      throws SQLException {
     if (source == null) {
       return step;
     }

@@ -1,9 +1,8 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.range.StepRanges;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
-import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.RangeIndex;
 import dev.lockstep.sql.syntax.text.SqlNames;

@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.state.RowLockedException;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.transaction.state.RowLockedException;
 import dev.lockstep.sql.runtime.error.SqlState;
 
 /** What has become of a step. The transaction is still open in each case. */

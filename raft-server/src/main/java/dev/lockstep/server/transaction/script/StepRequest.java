@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction.script;
 
+import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.keys.KeyedStep;
+import dev.lockstep.sql.pipeline.statement.RowLock;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.sql.pipeline.statement.RowLock;
-import dev.lockstep.server.command.StatementCommand;
 
 /**
  * All that a transaction needs to run one step.
@@ -61,12 +61,26 @@ public record StepRequest(
 
   public static StepRequest of(List<StatementCommand> statements, Form form, String clientSql) {
     return new StepRequest(
-        statements, form, clientSql, StepCost.NONE, Map.of(), new RowChoice(List.of()), false, false);
+        statements,
+        form,
+        clientSql,
+        StepCost.NONE,
+        Map.of(),
+        new RowChoice(List.of()),
+        false,
+        false);
   }
 
   /** Returns another step of the same request of a client. */
   public StepRequest with(List<StatementCommand> others, Form otherForm, RowChoice otherChoice) {
     return new StepRequest(
-        others, otherForm, clientSql, cost, routineLocks, otherChoice, defersTriggers, emptiesTable);
+        others,
+        otherForm,
+        clientSql,
+        cost,
+        routineLocks,
+        otherChoice,
+        defersTriggers,
+        emptiesTable);
   }
 }

@@ -1,13 +1,13 @@
 package dev.lockstep.server.transaction.script;
 
-import dev.lockstep.server.transaction.workspace.FullReplayWorkspace;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.workspace.PartialReplayWorkspace;
-import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
-import dev.lockstep.server.transaction.StepRouter;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionAbortedException;
+import dev.lockstep.server.transaction.StepRouter;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.workspace.FullReplayWorkspace;
+import dev.lockstep.server.transaction.workspace.PartialReplayWorkspace;
+import dev.lockstep.server.transaction.workspace.SnapshotWorkspace;
 import java.sql.SQLException;
 
 /**

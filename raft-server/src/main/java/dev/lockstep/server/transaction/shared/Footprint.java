@@ -1,11 +1,11 @@
 package dev.lockstep.server.transaction.shared;
 
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.MigratedTables;
 import dev.lockstep.sql.facts.rows.ProgramArguments;

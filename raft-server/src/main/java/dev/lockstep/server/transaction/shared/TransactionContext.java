@@ -1,11 +1,5 @@
 package dev.lockstep.server.transaction.shared;
 
-import dev.lockstep.server.transaction.range.AppliedChanges;
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.state.TransactionCounters;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionOptions;
-import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.execute.ScriptContext;
@@ -14,6 +8,12 @@ import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.transaction.range.AppliedChanges;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.TransactionCounters;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionOptions;
+import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;

@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction.state;
 
-import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import java.util.concurrent.CompletableFuture;
 
 /**

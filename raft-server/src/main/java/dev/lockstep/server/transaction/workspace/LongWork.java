@@ -1,19 +1,19 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.state.BlockingBudget;
-import dev.lockstep.server.transaction.state.LogHold;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionCounters;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.WriterLease;
 import dev.lockstep.server.apply.WriterLock;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.state.LogHold;
+import dev.lockstep.server.transaction.state.TransactionCounters;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -415,7 +415,8 @@ public final class LongWork implements WriterLock.Interruptible {
    * @throws TransactionLostException with 40001 if that hold is null or has been released, because
    *     the data may then have changed; the proposal is not run
    */
-  public boolean proposeUnder(LogHold required, BooleanSupplier proposal) throws TransactionLostException {
+  public boolean proposeUnder(LogHold required, BooleanSupplier proposal)
+      throws TransactionLostException {
     boolean[] inForce = {false};
     boolean given =
         required != null

@@ -1,21 +1,21 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.locking.RowWatch;
-import dev.lockstep.server.transaction.script.StepOutcome;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.crash.Run;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.transaction.locking.RowWatch;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
@@ -63,7 +63,8 @@ public final class PartialReplayWorkspace extends WriterWorkspace {
   @Override
   public BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
-    List<KeyRange> needed = session.listsRows() && ranges.writes() ? ranges.withWholeRows(reads) : reads;
+    List<KeyRange> needed =
+        session.listsRows() && ranges.writes() ? ranges.withWholeRows(reads) : reads;
     BitSet needs = steps.neededBy(needed, steps.dependencies().wholeTablesOf(ranges));
     session.replay(needs);
     return needs;

@@ -1,14 +1,14 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.locking.RowLocks;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
 import com.google.common.collect.Iterables;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.state.Definitions;
+import dev.lockstep.server.transaction.locking.RowLocks;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.shared.TransactionContext;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import java.sql.SQLException;
@@ -28,8 +28,6 @@ public final class RangeRenewal {
 
   /** The definitions for which the ranges of the executed steps hold. */
   private Definitions followed;
-
-
 
   /** The schema version under which the request in progress was analysed. */
   private int requestVersion;
@@ -63,9 +61,8 @@ public final class RangeRenewal {
 
   /** Whether the executed steps may have other ranges than they had. */
   public boolean isDue() {
-    return  !followed.equals(context.writer.schema().definitions());
+    return !followed.equals(context.writer.schema().definitions());
   }
-
 
   /**
    * Brings the ranges of the executed steps up to date. Call on the write connection.
@@ -76,7 +73,7 @@ public final class RangeRenewal {
     Definitions now = context.writer.schema().definitions();
     boolean areKnown = true;
     if (steps.count() > 0 && isDue()) {
-      
+
       if (!Iterables.all(rows.tables(), table -> now.keepsRowsOf(table, followed))) {
         // Others now name these rows differently, so their locks do not meet this transaction's.
         rows.noteGap();
@@ -85,7 +82,7 @@ public final class RangeRenewal {
       areKnown = steps.definesSchema() || renewSteps(now.since(followed));
     }
     followed = now;
-    
+
     return areKnown;
   }
 

@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.server.policy.Profile;
 import dev.lockstep.server.policy.TransactionPolicy;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.state.TransactionState;
 
 /**
  * Keeps a transaction that writes after slow queries from starving. Nothing protects the rows of

@@ -1,15 +1,15 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepDigest;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementShape;

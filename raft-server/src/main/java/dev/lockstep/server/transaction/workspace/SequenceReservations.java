@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.script.ExecutedSteps;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.server.execute.CurrentValues;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.policy.TransactionPolicy;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,15 +1,15 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.shared.SnapshotReader;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.StatementRunner;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.shared.SnapshotReader;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.runtime.connection.Stepping;
@@ -137,7 +137,9 @@ public final class TransactionKeys {
     withUncountedKeys.add(table);
   }
 
-  /** Reads the {@link #floor} from the table if a step may have stored keys without showing them. */
+  /**
+   * Reads the {@link #floor} from the table if a step may have stored keys without showing them.
+   */
   public void completeFloor(String table) throws TransactionLostException, LockWaitException {
     followSteps();
     if (!withUncountedKeys.contains(table) && (!hasOpaqueWrite || readTables.contains(table))) {

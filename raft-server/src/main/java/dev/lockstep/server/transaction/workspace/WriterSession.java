@@ -1,30 +1,6 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.state.BlockingBudget;
-import dev.lockstep.server.transaction.range.CallCapture;
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.rows.ListedRows;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.state.LongReason;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.script.Postponement;
-import dev.lockstep.server.transaction.rows.RowRecorder;
-import dev.lockstep.server.transaction.locking.RowWatch;
-import dev.lockstep.server.transaction.state.RunProgress;
-import dev.lockstep.server.transaction.script.SchemaDependencies;
-import dev.lockstep.server.transaction.script.StepDependencies;
-import dev.lockstep.server.transaction.rows.StepListing;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.state.TransactionStart;
-import dev.lockstep.server.transaction.state.TransactionState;
 import com.google.common.collect.Iterables;
-import dev.lockstep.sql.runtime.FirstFormat;
-import dev.lockstep.server.lock.Lock;
-import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
@@ -34,11 +10,35 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.legacy.OperationBudget;
+import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.transaction.locking.RowWatch;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.CallCapture;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.rows.ListedRows;
+import dev.lockstep.server.transaction.rows.RowRecorder;
+import dev.lockstep.server.transaction.rows.StepListing;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.Postponement;
+import dev.lockstep.server.transaction.script.SchemaDependencies;
+import dev.lockstep.server.transaction.script.StepDependencies;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.BlockingBudget;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.LongReason;
+import dev.lockstep.server.transaction.state.RunProgress;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.server.transaction.state.TransactionStart;
+import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -140,7 +140,8 @@ public final class WriterSession {
     this.priorityUntilNanos = state.beganNanos();
     this.postponement = new Postponement(start);
     this.ranges = new RangeRenewal(context, steps, locks.rows);
-    boolean lists = !start.certifiesQueries() && context.replica.format() >= FirstFormat.LISTED_ROWS;
+    boolean lists =
+        !start.certifiesQueries() && context.replica.format() >= FirstFormat.LISTED_ROWS;
     this.listed = lists ? new ListedRows(context, steps) : null;
   }
 
@@ -168,7 +169,8 @@ public final class WriterSession {
 
   /** Like {@link #listsRows}, given the step that is about to run. */
   public boolean listsRowsWith(StepRanges step) {
-    if (listed != null && ((step.writes() && step.hasHiddenEffects()) || listed.maySeeNewRowids(step))) {
+    if (listed != null
+        && ((step.writes() && step.hasHiddenEffects()) || listed.maySeeNewRowids(step))) {
       becomeScript();
     }
     return listsRows();
@@ -207,7 +209,8 @@ public final class WriterSession {
   }
 
   /** See {@link ListedRows#list}. */
-  StepListing list(RowRecorder recorder, StepRanges write, SessionValues before) throws SQLException {
+  StepListing list(RowRecorder recorder, StepRanges write, SessionValues before)
+      throws SQLException {
     return listed.list(recorder, write, before, script, ran::get);
   }
 
@@ -290,7 +293,8 @@ public final class WriterSession {
     }
     return isOpen()
         && Iterables.all(
-            steps.list(), step -> step.listed == null || (ran.get(step.position) && !step.isUndone()));
+            steps.list(),
+            step -> step.listed == null || (ran.get(step.position) && !step.isUndone()));
   }
 
   private boolean isOpen() {
@@ -528,7 +532,10 @@ public final class WriterSession {
     if (listed == null
         && locks.rows.isReadCommitted()
         && !steps.definesSchema()
-        && steps.dependencies().readersOf(changesUpTo(latest)).intersects(steps.dependencies().effectiveSteps())) {
+        && steps
+            .dependencies()
+            .readersOf(changesUpTo(latest))
+            .intersects(steps.dependencies().effectiveSteps())) {
       locks.rows.noteGap();
     }
   }

@@ -1,19 +1,5 @@
 package dev.lockstep.server.transaction.workspace;
 
-import dev.lockstep.server.transaction.range.CallCapture;
-import dev.lockstep.server.transaction.script.ExecutedStep;
-import dev.lockstep.server.transaction.script.ExecutedSteps;
-import dev.lockstep.server.transaction.state.LockWaitException;
-import dev.lockstep.server.transaction.script.NewStep;
-import dev.lockstep.server.transaction.rows.RowRecorder;
-import dev.lockstep.server.transaction.locking.RowWatch;
-import dev.lockstep.server.transaction.rows.StepListing;
-import dev.lockstep.server.transaction.script.StepOutcome;
-import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.shared.TransactionContext;
-import dev.lockstep.server.transaction.locking.TransactionLocks;
-import dev.lockstep.server.transaction.state.TransactionLostException;
-import dev.lockstep.server.transaction.script.Workspace;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
@@ -29,9 +15,23 @@ import dev.lockstep.server.policy.SqlShape;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.thread.ProcessorTime;
+import dev.lockstep.server.transaction.locking.RowWatch;
+import dev.lockstep.server.transaction.locking.TransactionLocks;
+import dev.lockstep.server.transaction.range.CallCapture;
+import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.rows.RowRecorder;
+import dev.lockstep.server.transaction.rows.StepListing;
+import dev.lockstep.server.transaction.script.ExecutedStep;
+import dev.lockstep.server.transaction.script.ExecutedSteps;
+import dev.lockstep.server.transaction.script.NewStep;
+import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.script.StepOutcome.Recorded;
 import dev.lockstep.server.transaction.script.StepOutcome.Unrecorded;
+import dev.lockstep.server.transaction.script.Workspace;
+import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionCounters.Event;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
 import java.sql.SQLException;
@@ -317,7 +317,12 @@ public abstract class WriterWorkspace implements Workspace {
    *     statements were rolled back
    * @param rows the rows of a write that has succeeded, or null if they are not listed
    */
-  record Run(CommandResult result, ExecutedStep taken, int statementsRun, long cpuNanos, StepListing rows) {
+  record Run(
+      CommandResult result,
+      ExecutedStep taken,
+      int statementsRun,
+      long cpuNanos,
+      StepListing rows) {
     StepOutcome outcome() {
       return taken == null ? new Unrecorded(result) : new Recorded(result, taken.step.seen());
     }

@@ -1,11 +1,10 @@
 package dev.lockstep.sql.ddl.plan;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.CatalogTable;
-import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.catalog.TableModel;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.SkipsFunction;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.EditedText;
 import dev.lockstep.sql.syntax.ExclusionIndex;
 import dev.lockstep.sql.syntax.Expression;

@@ -54,7 +54,8 @@ public final class Obstacles {
     List<KeyRange> found = new ArrayList<>(0);
     for (Table table : read.values()) {
       long columns = table.canBeSelected() ? columnsOf(violated, table) : 0;
-      for (KeyRange change : columns == 0 ? List.<KeyRange>of() : changedByOthers.apply(table.name)) {
+      for (KeyRange change :
+          columns == 0 ? List.<KeyRange>of() : changedByOthers.apply(table.name)) {
         if ((change.columns() & columns) == 0) {
           continue;
         }

@@ -1,8 +1,7 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
-import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.facts.rows.Schema.Row;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.List;

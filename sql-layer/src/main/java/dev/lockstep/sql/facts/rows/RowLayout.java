@@ -1,12 +1,11 @@
 package dev.lockstep.sql.facts.rows;
 
-import java.util.stream.Collectors;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.nio.ByteBuffer;
-import java.util.function.Function;
-
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The statements that read and write one row of a table by its rowid, which is their first
@@ -27,9 +26,11 @@ public final class RowLayout {
     this.name = Table.quoted(table.name);
     this.rowid = Table.quoted(table.rowidName);
     this.columns = table.givenColumns.stream().map(Table::quoted).toList();
-    String all = rowid + columns.stream().map(column -> ", " + column).collect(Collectors.joining());
+    String all =
+        rowid + columns.stream().map(column -> ", " + column).collect(Collectors.joining());
     this.query = "SELECT %s FROM %s WHERE %s = ?".formatted(all, name, rowid);
-    this.insert = "INSERT INTO %s (%s) VALUES (?%s)".formatted(name, all, ", ?".repeat(columns.size()));
+    this.insert =
+        "INSERT INTO %s (%s) VALUES (?%s)".formatted(name, all, ", ?".repeat(columns.size()));
     this.delete = "DELETE FROM %s WHERE %s = ?".formatted(name, rowid);
   }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.facts.rows;
 
-import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.facts.bytecode.Instruction;
 import dev.lockstep.sql.facts.bytecode.RecentPrograms;
 import dev.lockstep.sql.facts.rows.ControlFlow.NotUnderstoodException;
@@ -10,6 +9,7 @@ import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.CounterUpdate;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -218,7 +218,9 @@ public final class StatementRanges {
     return rowByRow;
   }
 
-  /** Returns the layout of a table that the statement writes, or null if no rowid names its rows. */
+  /**
+   * Returns the layout of a table that the statement writes, or null if no rowid names its rows.
+   */
   public RowLayout layoutOf(String table) {
     Table written = writtenTable(table);
     return written == null ? null : written.rowLayout();
@@ -263,8 +265,8 @@ public final class StatementRanges {
 
   /**
    * Whether the values of a stored row alone decide if the statement changes it or makes it a
-   * parent, apart from the clock and random numbers. Of a program that is so only if its
-   * statements cannot steer each other, which a loop around one of them can.
+   * parent, apart from the clock and random numbers. Of a program that is so only if its statements
+   * cannot steer each other, which a loop around one of them can.
    */
   public boolean picksRowsByOwnValues() {
     if (parts == null) {
@@ -301,7 +303,6 @@ public final class StatementRanges {
     }
     return keys;
   }
-
 
   /** Whether the statement reads the rows of sequences, and no others. */
   public boolean readsOnlySequences() {

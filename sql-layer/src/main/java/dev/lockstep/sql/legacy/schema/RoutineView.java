@@ -1,10 +1,10 @@
 package dev.lockstep.sql.legacy.schema;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.trigger.RowEvents;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;

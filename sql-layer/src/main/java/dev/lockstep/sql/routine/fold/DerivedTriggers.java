@@ -1,15 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ForeignKey;
-import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.ForeignKeysFunction;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.Definition.Event;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;

@@ -71,7 +71,8 @@ public final class StepwiseRequest {
   }
 
   private boolean needsSteps(Routine block) throws StatementException {
-    return session.lookUp((catalog, translator) -> Stepwise.isInterpreted(block, catalog.namespace()));
+    return session.lookUp(
+        (catalog, translator) -> Stepwise.isInterpreted(block, catalog.namespace()));
   }
 
   private boolean isCall(Words words) throws StatementException {

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.runtime.function;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.stream.IntStream;
 
 /**
@@ -85,7 +85,9 @@ public final class TakenNumbers {
     }
     TakenNumbers all = this;
     for (TakenNumbers each : gained) {
-      all = new TakenNumbers(all, each.time, each.sequence, each.insert, each.number, each.repeatsRowid);
+      all =
+          new TakenNumbers(
+              all, each.time, each.sequence, each.insert, each.number, each.repeatsRowid);
     }
     return all;
   }

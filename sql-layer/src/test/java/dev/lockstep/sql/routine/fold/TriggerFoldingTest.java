@@ -1,15 +1,14 @@
 package dev.lockstep.sql.routine.fold;
 
-import dev.lockstep.sql.runtime.stored.InternalTables;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.facts.rows.RowAccesses;
 import dev.lockstep.sql.facts.rows.Schema;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
 import java.sql.Statement;

@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.simulation;
 
-import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
@@ -22,9 +21,10 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.script.StepOutcome;
+import dev.lockstep.server.transaction.script.StepRequest;
 import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.RowLockedException;
-import dev.lockstep.server.transaction.script.StepOutcome;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionMode;
 import dev.lockstep.server.transaction.state.TransactionStart;
@@ -306,7 +306,8 @@ final class TransactionClient {
       }
       Operation next = plan.get(done);
       request(() -> {
-        StepOutcome result = provisional.statements().run(StepRequest.of(List.of(next.statement())));
+        StepOutcome result =
+            provisional.statements().run(StepRequest.of(List.of(next.statement())));
         script.add(new Step(List.of(next.statement()), digestOf(result)));
         seen.addAll(next.seenIn(result.result()));
         done++;
@@ -318,7 +319,8 @@ final class TransactionClient {
       List<StatementCommand> query = List.of(translation.apply(request.query()));
       request(() -> {
         if (request.isStep()) {
-          script.add(new Step(query, digestOf(provisional.statements().run(StepRequest.of(query)))));
+          script.add(
+              new Step(query, digestOf(provisional.statements().run(StepRequest.of(query)))));
         } else {
           provisional.statements().ask(query);
         }
@@ -383,7 +385,8 @@ final class TransactionClient {
       request(() -> {
         provisional.resume();
         for (Step step : script) {
-          if (!step.seen().equals(digestOf(provisional.statements().run(StepRequest.of(step.statements()))))) {
+          if (!step.seen()
+              .equals(digestOf(provisional.statements().run(StepRequest.of(step.statements()))))) {
             provisional.rollback();
             conflicted();
             return;

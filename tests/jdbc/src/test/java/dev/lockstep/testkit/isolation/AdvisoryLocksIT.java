@@ -132,7 +132,8 @@ final class AdvisoryLocksIT {
   @Test
   void beforeFormat7QueriesUnderALockAreCertified(@TempDir Path directory) throws Exception {
     try (LocalCluster old = LocalCluster.start(directory, 1, config -> config.withFormatMax(6));
-        Connection holder = DriverManager.getConnection(old.jdbcUrl() + "?isolation=readCommitted");
+        Connection holder =
+            DriverManager.getConnection(old.jdbcUrl() + "?isolation=readCommitted");
         Connection writer = DriverManager.getConnection(old.jdbcUrl())) {
       run(writer, "CREATE TABLE event (id INTEGER)");
       assertThat(outcome(writer, "SELECT pg_advisory_lock_shared(1)")).startsWith("0A");

@@ -115,6 +115,8 @@ record Answer(List<List<String>> results, String sqlState, String message) {
     if (isError()) {
       return sqlState + " " + message.lines().findFirst().orElse("");
     }
-    return results.isEmpty() ? "ok" : String.join(" ", results.stream().map(List::toString).toList());
+    return results.isEmpty()
+        ? "ok"
+        : String.join(" ", results.stream().map(List::toString).toList());
   }
 }

@@ -128,7 +128,8 @@ final class BrokenLocksIT extends RowLocksFixture {
     caller.commit();
     first.commit();
 
-    assertThat(run(auto, "SELECT string_agg(item::text, ' ' ORDER BY item) FROM line")).isEqualTo("1 300");
+    assertThat(run(auto, "SELECT string_agg(item::text, ' ' ORDER BY item) FROM line"))
+        .isEqualTo("1 300");
   }
 
   @Test

@@ -69,12 +69,11 @@ final class Explanations {
     return Stream.concat(
         Stream.of(order),
         IntStream.rangeClosed(failoverIn(order) + 1, indexOf(order, transaction.getLast()))
-            .mapToObj(
-                point -> {
-                  List<Event> soFar =
-                      transaction.stream().filter(step -> indexOf(order, step) < point).toList();
-                  return moved(order, soFar, order.get(point));
-                })
+            .mapToObj(point -> {
+              List<Event> soFar =
+                  transaction.stream().filter(step -> indexOf(order, step) < point).toList();
+              return moved(order, soFar, order.get(point));
+            })
             .filter(other -> !other.equals(order)));
   }
 
@@ -123,6 +122,9 @@ final class Explanations {
   /** Two events can look alike, as two commits do, so this searches by identity. */
   @SuppressWarnings("ReferenceEquality")
   private static int indexOf(List<Event> events, Event event) {
-    return IntStream.range(0, events.size()).filter(i -> events.get(i) == event).findFirst().orElse(-1);
+    return IntStream.range(0, events.size())
+        .filter(i -> events.get(i) == event)
+        .findFirst()
+        .orElse(-1);
   }
 }

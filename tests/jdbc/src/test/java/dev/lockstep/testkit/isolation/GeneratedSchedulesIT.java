@@ -143,7 +143,8 @@ final class GeneratedSchedulesIT {
       for (long seed = SEED; seed < SEED + rounds && faults.size() < FAULTS_MAX; seed++) {
         // The first numbers of Random are alike for neighbouring seeds.
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        var subject = new GrammarSubject(GRAMMARS.get(Math.floorMod(seed, GRAMMARS.size())), random);
+        var subject =
+            new GrammarSubject(GRAMMARS.get(Math.floorMod(seed, GRAMMARS.size())), random);
         compared.prepare(subject.schema());
         try {
           Optional<String> fault = Optional.empty();
@@ -154,7 +155,8 @@ final class GeneratedSchedulesIT {
             faults.add(
                 "-Dlockstep.isolation.seed=%d -Dlockstep.isolation.rounds=1%n%s%n"
                     .formatted(seed, fault.get()));
-            System.out.printf("%s;%n%s;%n%s%n", subject.schema(), subject.reset(), faults.getLast());
+            System.out.printf(
+                "%s;%n%s;%n%s%n", subject.schema(), subject.reset(), faults.getLast());
           }
           assertReplicasAreAlike(seed);
         } finally {

@@ -70,7 +70,9 @@ final class GrammarSubject implements Subject {
 
   /** Returns the statements that give the tables their first rows, whatever they have now. */
   String reset() {
-    return tables().reversed().stream().map(table -> "DELETE FROM " + table + ";\n").collect(joining())
+    return tables().reversed().stream()
+            .map(table -> "DELETE FROM " + table + ";\n")
+            .collect(joining())
         + rows;
   }
 
@@ -133,7 +135,9 @@ final class GrammarSubject implements Subject {
   }
 
   private String expand(String text, Random random) {
-    return CHOICE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(choose(match, random)));
+    return CHOICE
+        .matcher(text)
+        .replaceAll(match -> Matcher.quoteReplacement(choose(match, random)));
   }
 
   private String choose(MatchResult match, Random random) {

@@ -93,11 +93,10 @@ final class PostgresOracle {
     List<List<String>> stored = event.answer().results();
     return IntStream.range(0, stored.size())
         .filter(table -> !stored.get(table).equals(expected.results().get(table)))
-        .mapToObj(
-            table ->
-                "%s has %s\n  but in PostgreSQL %s"
-                    .formatted(
-                        subject.tables().get(table), stored.get(table), expected.results().get(table)))
+        .mapToObj(table ->
+            "%s has %s\n  but in PostgreSQL %s"
+                .formatted(
+                    subject.tables().get(table), stored.get(table), expected.results().get(table)))
         .collect(joining("\n"));
   }
 

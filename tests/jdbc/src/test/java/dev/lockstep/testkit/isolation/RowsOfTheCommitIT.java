@@ -94,7 +94,8 @@ final class RowsOfTheCommitIT {
 
     commitAfter("INSERT INTO event VALUES (3)");
 
-    assertThat(run(auto, "SELECT pos, (SELECT max(id) FROM handled) FROM consumer")).isEqualTo("2=2");
+    assertThat(run(auto, "SELECT pos, (SELECT max(id) FROM handled) FROM consumer"))
+        .isEqualTo("2=2");
   }
 
   @Test

@@ -110,7 +110,9 @@ final class TurnTaking {
       savepoints.add(savepointOf(step));
     } else if (step.usesSavepoint()) {
       int kept = savepoints.lastIndexOf(savepointOf(step));
-      savepoints.subList(step.sql().startsWith("RELEASE") ? kept : kept + 1, savepoints.size()).clear();
+      savepoints
+          .subList(step.sql().startsWith("RELEASE") ? kept : kept + 1, savepoints.size())
+          .clear();
     }
   }
 
