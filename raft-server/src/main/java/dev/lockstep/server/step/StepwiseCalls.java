@@ -147,7 +147,10 @@ public final class StepwiseCalls {
     } while (failure != null
         && failure.sqlState().equals(SqlModes.SCHEMA_CHANGED)
         && !commit.isOver());
-    if (failure != null && failure.kind() != FailureKind.BUSY) {
+    if (failure == null) {
+      // The commit may be sent again, for example with a session.
+      transaction.deferring = null;
+    } else if (failure.kind() != FailureKind.BUSY) {
       transaction.rollback();
     }
     return failure;

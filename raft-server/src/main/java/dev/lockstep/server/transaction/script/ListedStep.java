@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What a write has done in its first run, in the form that replays and the commit store.
  *
- * @param steps the rows, as statements for {@link RowStorer}
+ * @param steps the rows, as statements for {@code RowStorer}
  * @param newRows those of them whose rowids SQLite chooses
  * @param lastInsert the row that {@code last_insert_rowid()} names afterwards; null if that stays
  * @param changes the value of {@code changes()} afterwards
