@@ -23,4 +23,32 @@ public interface PartObserver {
 
   /** Follows each statement after which the program may go on. */
   default void after(boolean succeeded) throws SQLException {}
+
+  /** Lets one observer ask for previews, and another, which may be null, follow the statements. */
+  static PartObserver of(PartObserver previewing, PartObserver following) {
+    if (following == null) {
+      return previewing;
+    }
+    return new PartObserver() {
+      @Override
+      public StatementCommand preview(StatementCommand part) {
+        return previewing.preview(part);
+      }
+
+      @Override
+      public void previewed(StatementResult.RowSet rows) throws SQLException {
+        previewing.previewed(rows);
+      }
+
+      @Override
+      public void before(StatementCommand part) throws SQLException {
+        following.before(part);
+      }
+
+      @Override
+      public void after(boolean succeeded) throws SQLException {
+        following.after(succeeded);
+      }
+    };
+  }
 }

@@ -11,6 +11,7 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.trigger.DeferredEvents;
 import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.sql.SQLException;
@@ -55,6 +56,17 @@ public final class RowStorer {
 
   /** Whether the rows are still as the transaction has found them. */
   public boolean areUnchanged(List<RowListing.OldRows> oldRows) throws SQLException {
+    try {
+      return haveTheirDigests(oldRows);
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private boolean haveTheirDigests(List<RowListing.OldRows> oldRows) throws SQLException {
     for (RowListing.OldRows rows : oldRows) {
       long digest = 0;
       for (long rowid : rows.rowids()) {

@@ -99,6 +99,15 @@ public record Definitions(Map<String, Relation> relations) {
         || (now != null && now.id == before.id && hasOnlyGrown(before.sql, now.sql));
   }
 
+  /** Whether no enum or domain has been changed or dropped. */
+  public boolean keepsTypesOf(Definitions former) {
+    return former.relations.entrySet().stream()
+        .filter(type -> type.getKey().startsWith(InternalTables.TYPE_VIEW_PREFIX))
+        .allMatch(type ->
+            relations.containsKey(type.getKey())
+                && relations.get(type.getKey()).sql.equals(type.getValue().sql));
+  }
+
   /** Whether a write of the table fires the same triggers as before. */
   public boolean keepsTriggersOf(String table, Definitions former) {
     return triggersOf(table).equals(former.triggersOf(table));

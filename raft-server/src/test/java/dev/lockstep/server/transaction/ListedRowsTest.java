@@ -123,6 +123,7 @@ final class ListedRowsTest extends TransactionFixture {
         "INSERT INTO watched VALUES (1)",
         "UPDATE item SET id = 4 WHERE id = 3",
         "REPLACE INTO item VALUES (4, 0, 3, 'd')",
+        "UPDATE OR REPLACE item SET id = 2 WHERE id = 3",
         "INSERT INTO note VALUES (CAST(x'ff' AS TEXT), 1)",
         "INSERT INTO tree VALUES (4, 5), (5, 4)",
         "CREATE TABLE other (n)"
@@ -140,6 +141,7 @@ final class ListedRowsTest extends TransactionFixture {
       value = {
         "INSERT INTO note SELECT 'x', i FROM numbers              | true",
         "INSERT INTO serial (n) SELECT i FROM numbers             | true",
+        "INSERT INTO serial (n) SELECT i FROM numbers WHERE i < 0 | false",
         "INSERT OR IGNORE INTO serial (n) SELECT i / 2 FROM numbers | false",
         "REPLACE INTO event SELECT i / 2, i FROM numbers          | false",
         "INSERT INTO tree SELECT i + 3, min(i + 4, 2003) FROM numbers | false"

@@ -4,6 +4,7 @@ import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.PartObserver;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -13,18 +14,21 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.forupdate.LockingClauses;
 import dev.lockstep.server.transaction.locking.RowWatch;
+import dev.lockstep.server.transaction.range.CallCapture;
 import dev.lockstep.server.transaction.range.StepRanges;
 import dev.lockstep.server.transaction.script.SchemaDependencies;
 import dev.lockstep.server.transaction.shared.TransactionContext;
 import dev.lockstep.server.transaction.state.BlockingBudget;
 import dev.lockstep.server.transaction.state.TransactionCounters;
 import dev.lockstep.server.transaction.state.TransactionLostException;
+import dev.lockstep.sql.facts.rows.KeyRange;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NamedLocks;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -144,23 +148,30 @@ public record DryRun(
         new ScriptContext(
             write.clock(), write.seed(), context.replica.sessions().valuesOf(write.session()));
     new SchemaDependencies(access, schemaVersion).guard(script);
-    script.observeParts(search == null ? null : search.clauses().on(writer));
+
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
     long variableUses = writer.variableUses();
     CommandResult result;
     RowWatch.Needs needs = RowWatch.Needs.NONE;
-    try (RowWatch watch =
-        search == null
-            ? null
-            : new RowWatch(
-                search.ranges(),
-                writer,
-                write.foreignKeys(),
-                context.readers,
-                table -> false,
-                table -> context.locks.rows().changedByOthers(search.owner(), table))) {
+    try (CallCapture call =
+            search != null && search.ranges().isCall()
+                ? new CallCapture(search.ranges(), script, writer, access.connection().capture())
+                : null;
+        RowWatch watch =
+            search == null
+                ? null
+                : new RowWatch(
+                    search.ranges(),
+                    writer,
+                    write.foreignKeys(),
+                    context.readers,
+                    table -> false,
+                    table -> context.locks.rows().changedByOthers(search.owner(), table))) {
+      if (search != null) {
+        script.observeParts(PartObserver.of(search.clauses().on(writer), call));
+      }
       access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =
@@ -172,7 +183,8 @@ public record DryRun(
                       .runner()
                       .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
       if (watch != null) {
-        needs = search.clauses().addTo(needsOf(watch, result, search.ranges()));
+        List<KeyRange> reads = call == null ? search.ranges().reads() : call.reads();
+        needs = search.clauses().addTo(needsOf(watch, result, reads, search.ranges()));
       }
     } catch (TransactionAbortedException e) {
       result = e.result();
@@ -200,10 +212,11 @@ public record DryRun(
             writer.variableUses() == variableUses);
   }
 
-  private static RowWatch.Needs needsOf(RowWatch watch, CommandResult result, StepRanges ranges)
+  private static RowWatch.Needs needsOf(
+      RowWatch watch, CommandResult result, List<KeyRange> reads, StepRanges ranges)
       throws SQLException {
     try {
-      return watch.needs(result, ranges.reads(), ranges::coarseChanges);
+      return watch.needs(result, reads, ranges::coarseChanges);
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;

@@ -47,6 +47,8 @@ public final class ListedRows {
   /** A false match only costs time. */
   private static final Pattern CONFLICT_CLAUSE = Pattern.compile("(?i)CONFLICT|IGNORE|REPLACE");
 
+  private static final Pattern REPLACE = Pattern.compile("(?i)\\bREPLACE\\b");
+
   private final TransactionContext context;
   private final ExecutedSteps steps;
   private final RowVersions versions = new RowVersions();
@@ -54,7 +56,7 @@ public final class ListedRows {
   private final Map<String, String> texts = new HashMap<>();
 
   /** The tables with listed rows. */
-  private final Set<String> tables = new HashSet<>();
+  private final Set<RowLayout> tables = new HashSet<>();
 
   /** The definitions under which the rows are known to be right. */
   private Definitions definitions;
@@ -75,7 +77,7 @@ public final class ListedRows {
   }
 
   /** Whether the rows are still right for the committed schema. Constraints are checked anyway. */
-  public boolean suitSchema() {
+  public boolean suitSchema() throws SQLException {
     Definitions former = definitions;
     Definitions now = context.writer.schema().definitions();
     definitions = now;
@@ -83,8 +85,14 @@ public final class ListedRows {
       return true;
     }
     hasMetDefinition |= !tables.isEmpty();
-    return Iterables.all(
-        tables, table -> now.keepsRowsOf(table, former) && now.keepsTriggersOf(table, former));
+    for (RowLayout layout : tables) {
+      if (!now.keepsRowsOf(layout.table(), former)
+          || !now.keepsTriggersOf(layout.table(), former)
+          || !layout.suits(context.writer.connection().writer())) {
+        return false;
+      }
+    }
+    return tables.isEmpty() || now.keepsTypesOf(former);
   }
 
   /** Whether the definitions have changed since the first row was listed. */
@@ -114,10 +122,21 @@ public final class ListedRows {
         HEAP_BYTES_MAX - heapBytes);
   }
 
-  /** Nothing keeps a trigger in SQLite's syntax from firing again. */
+  /**
+   * Returns null if a trigger in SQLite's syntax would fire again, or if REPLACE may remove rows
+   * that the update hook does not report.
+   */
   private RowLayout layoutOf(StepRanges write, String table) {
     Definitions.Relation relation = definitions.relations().get(table);
-    return relation == null || relation.hasUsersTrigger() ? null : write.layoutOf(table);
+    if (relation == null || relation.hasUsersTrigger()) {
+      return null;
+    }
+    boolean mayReplace =
+        Iterables.any(write.ranges(), each -> each.mayEscapeHook(table))
+            && (REPLACE.matcher(relation.sql()).find()
+                || Iterables.any(
+                    write.statements(), each -> REPLACE.matcher(each.call().sql()).find()));
+    return mayReplace ? null : write.layoutOf(table);
   }
 
   /**
@@ -172,7 +191,7 @@ public final class ListedRows {
     Set<String> withNewRows =
         listing.newRows.keySet().stream().map(RowKey::table).collect(Collectors.toSet());
     for (RowLayout layout : listing.tables) {
-      tables.add(layout.table());
+      tables.add(layout);
       if (withNewRows.contains(layout.table())) {
         versions.noteNewRowsIn(layout);
       }
@@ -205,13 +224,16 @@ public final class ListedRows {
     Set<String> sources = new HashSet<>();
     for (ExecutedStep step : steps.list()) {
       if (step.listed != null) {
-        if (!step.ranges.canCapture() || !step.ranges.ranges().getFirst().onlyAddsRowsInOrder()) {
+        // Even an INSERT without rows creates its table's counter.
+        if (step.listed.steps().isEmpty()
+            || !step.ranges.canCapture()
+            || !step.ranges.ranges().getFirst().onlyAddsRowsInOrder()) {
           return false;
         }
         sources.add(step.step.statements().getFirst().call().sql());
       }
     }
-    tables.forEach(table -> sources.add(definitions.relations().get(table).sql()));
+    tables.forEach(table -> sources.add(definitions.relations().get(table.table()).sql()));
     return sources.stream().noneMatch(CONFLICT_CLAUSE.asPredicate());
   }
 
@@ -239,7 +261,7 @@ public final class ListedRows {
         oldRows.has(key) || versions.of(key) != null ? null : readCommitted(layout, key.id());
     if (image != null) {
       oldRows.add(layout, key, image);
-      tables.add(layout.table());
+      tables.add(layout);
     }
     return true;
   }

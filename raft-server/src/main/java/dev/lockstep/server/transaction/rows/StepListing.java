@@ -53,6 +53,10 @@ public final class StepListing {
   final Map<RowKey, Long> newRows = new LinkedHashMap<>(0);
 
   private final Map<RowKey, RowKey> newByRowid = new HashMap<>(0);
+
+  /** The rows that the present execution has updated. */
+  private final Set<RowKey> updatedNow = new HashSet<>();
+
   private long nextNumber;
   private RowKey lastInsert;
   private long lastInsertRowid;
@@ -93,6 +97,7 @@ public final class StepListing {
             statements.addQueuing(call, count);
         case RowRecorder.Execution(StatementCommand statement, List<Change> changes) -> {
           List<Transition> transitions = new ArrayList<>(changes.size());
+          updatedNow.clear();
           for (Change change : changes) {
             if (!add(change, transitions)) {
               return false;
@@ -141,6 +146,10 @@ public final class StepListing {
     }
     RowKey key = newByRowid.getOrDefault(present, present);
     key = key.isNew() || images.get(key) != null ? key : versions.resolve(present, rowids);
+    if (change.type() == Type.UPDATE && !updatedNow.add(key)) {
+      // A cascade has met the row again, whose final image is listed already.
+      return true;
+    }
     Object[] before = imageBefore(change.layout(), key);
     images.put(key, change.image());
     transitions.add(new Transition(change.layout(), key, before, change.image()));

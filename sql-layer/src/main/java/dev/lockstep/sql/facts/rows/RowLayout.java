@@ -1,9 +1,15 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.runtime.connection.ScriptConnection;
+import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.ByteBuffer;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -70,14 +76,30 @@ public final class RowLayout {
       return "UPDATE %s SET %s = %2$s WHERE %s = ?1".formatted(name, any, rowid);
     }
     StringBuilder sql = new StringBuilder("UPDATE ").append(name);
+    StringJoiner differs = new StringJoiner(" OR ");
     int parameter = 1;
     for (int i = changed.nextSetBit(0); i >= 0; i = changed.nextSetBit(i + 1)) {
       sql.append(parameter == 1 ? " SET " : ", ").append(columns.get(i - 1));
       sql.append(" = ?").append(++parameter);
+      differs.add(columns.get(i - 1) + " IS NOT ?" + parameter + " COLLATE BINARY");
     }
-    sql.append(" WHERE ").append(rowid).append(" = ?1 AND ");
-    sql.append(columns.get(changed.nextSetBit(0) - 1)).append(" IS NOT ?2 COLLATE BINARY");
+    sql.append(" WHERE ").append(rowid).append(" = ?1 AND (").append(differs).append(')');
     return sql.toString();
+  }
+
+  /** Whether the table still has these columns in this order, perhaps followed by new ones. */
+  public boolean suits(ScriptConnection connection) throws SQLException {
+    PreparedStatement names =
+        connection.prepare("SELECT name FROM temp.pragma_table_xinfo(?, 'main')");
+    names.setString(1, table.name);
+    try (ResultSet column = names.executeQuery()) {
+      for (String known : table.columns) {
+        if (!column.next() || !SqlNames.lower(column.getString(1)).equals(known)) {
+          return false;
+        }
+      }
+      return true;
+    }
   }
 
   /** Whether a row can refer to another row of this table. */

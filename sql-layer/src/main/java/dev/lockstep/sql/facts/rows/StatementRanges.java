@@ -226,6 +226,13 @@ public final class StatementRanges {
     return written == null ? null : written.rowLayout();
   }
 
+  /** Whether the update hook may miss a change of the table, or report it as another kind. */
+  public boolean mayEscapeHook(String table) {
+    return parts != null
+        ? parts.values().stream().anyMatch(part -> part.mayEscapeHook(table))
+        : writes.stream().anyMatch(write -> !write.hooked() && write.table().name.equals(table));
+  }
+
   /** Whether the statement may give a rowid to a row that it inserts into the table. */
   public boolean mayGiveRowid(String table) {
     return parts != null

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.legacy.schema;
 
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 
@@ -8,7 +9,7 @@ import dev.lockstep.sql.syntax.text.Words;
  * compares or drops the schema includes the types.
  */
 public final class TypeView {
-  public static final String PREFIX = "lockstep_type_";
+  public static final String PREFIX = InternalTables.TYPE_VIEW_PREFIX;
 
   private TypeView() {}
 

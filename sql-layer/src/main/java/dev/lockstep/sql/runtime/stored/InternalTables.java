@@ -16,6 +16,9 @@ public final class InternalTables {
   /** The prefix of the tables that hold the entries of inverted indexes. */
   public static final String POSTINGS_PREFIX = PREFIX + "postings_";
 
+  /** Begins the names of the views that store enums and domains. */
+  public static final String TYPE_VIEW_PREFIX = "lockstep_type_";
+
   /** Begins the names of the views that store triggers with functions. */
   public static final String TRIGGER_VIEW_PREFIX = "lockstep_trigger_";
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * At READ COMMITTED, a commit stores the rows that its writes have produced when they ran. In each
@@ -260,6 +262,70 @@ final class RowsOfTheCommitIT {
     commitAfter("INSERT INTO item VALUES (2, 'b')");
 
     assertThat(run(auto, "SELECT * FROM item ORDER BY id")).isEqualTo("1=a 2=b");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          UPDATE memo SET n = 1                 | ALTER TABLE memo RENAME note TO note_old
+          SELECT note FROM memo FOR UPDATE      | ALTER TABLE memo RENAME note TO note_old
+          INSERT INTO memo (id, mood) VALUES (2, 'b') | ALTER TYPE mood RENAME VALUE 'b' TO 'c'
+          """)
+  void rowsDoNotOutliveTheDefinitionOfTheirColumns(String write, String definition)
+      throws SQLException {
+    run(
+        auto,
+        """
+        CREATE TYPE mood AS ENUM ('a', 'b');
+        CREATE TABLE memo (id INT PRIMARY KEY, mood mood, n INT, note TEXT);
+        INSERT INTO memo VALUES (1, 'a', 0, 'old')
+        """);
+    run(transaction, write);
+    run(auto, definition);
+
+    // A text that still means the same runs again, and no other is stored.
+    assertThat(Sql.outcome(transaction, "commit"))
+        .isEqualTo(write.startsWith("UPDATE") ? "ok" : "40001");
+    assertThat(run(auto, "SELECT id, n FROM memo"))
+        .isEqualTo(write.startsWith("UPDATE") ? "1=1" : "1=0");
+  }
+
+  @Test
+  void rowThatItsOwnCascadeHasMetKeepsItsOtherValues() throws SQLException {
+    run(
+        auto,
+        """
+        CREATE TABLE folder (id INT PRIMARY KEY, parent TEXT REFERENCES folder (code) ON UPDATE CASCADE,
+          code TEXT UNIQUE, n INT);
+        INSERT INTO folder VALUES (1, NULL, 'a', 0), (2, 'a', 'b', 0)
+        """);
+    expect("UPDATE folder SET code = upper(code), n = n + 1", "2");
+
+    transaction.commit();
+
+    assertThat(run(auto, "SELECT parent, code, n FROM folder WHERE id = 2")).isEqualTo("A=B=1");
+  }
+
+  @Test
+  void firstCommitOfConnectionFiresDeferredTriggerOnce() throws SQLException {
+    run(
+        auto,
+        """
+        CREATE TABLE rate (factor INT); INSERT INTO rate VALUES (2);
+        CREATE TABLE item (worth INT); CREATE TABLE audit (worth INT);
+        CREATE FUNCTION audited() RETURNS trigger LANGUAGE plpgsql
+          AS $$ BEGIN INSERT INTO audit VALUES (NEW.worth); RETURN NULL; END $$;
+        CREATE CONSTRAINT TRIGGER auditing AFTER INSERT ON item INITIALLY DEFERRED
+          FOR EACH ROW EXECUTE FUNCTION audited()
+        """);
+    expect("INSERT INTO item SELECT factor FROM rate", "1");
+
+    commitAfter("UPDATE rate SET factor = 9");
+
+    assertThat(run(auto, "SELECT worth FROM audit")).isEqualTo("2");
   }
 
   private void expect(String sql, String outcome) throws SQLException {

@@ -193,6 +193,25 @@ final class UnchangedRowLocksIT extends RowLocksFixture {
   }
 
   @Test
+  void autocommitInsertWithTriggerWaitsForTheDeletionOfItsConflict() throws Exception {
+    run(
+        auto,
+        """
+        CREATE TABLE shelved (id INT UNIQUE, shelf INT, PRIMARY KEY (shelf, id));
+        CREATE TRIGGER noting AFTER INSERT ON shelved FOR EACH ROW EXECUTE FUNCTION noted();
+        INSERT INTO shelved VALUES (3, 2)
+        """);
+    Connection holder = begin(PLAIN);
+    run(holder, "DELETE FROM shelved WHERE id = 3");
+
+    Future<String> insert =
+        waiting(connect(PLAIN), "INSERT INTO shelved VALUES (3, 3) ON CONFLICT (id) DO NOTHING");
+    holder.commit();
+
+    assertThat(insert.get()).isEqualTo("1");
+  }
+
+  @Test
   void slowAutocommitInsertWaitsForItsLastParent() throws Exception {
     Connection holder = begin(PLAIN);
     run(holder, "SELECT 1 FROM item WHERE id = 2 FOR UPDATE");
