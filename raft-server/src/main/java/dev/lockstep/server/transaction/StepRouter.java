@@ -1,5 +1,7 @@
 package dev.lockstep.server.transaction;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
@@ -383,6 +385,11 @@ public final class StepRouter {
   private StepOutcome withRoutineLocks(StepRequest request, NewStep step, WriterStep work)
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     Map<String, RowLock> routineLocks = request.routineLocks();
+    if (!locks.rows.isReadCommitted() && Iterables.any(routineLocks.values(), RowLock::isShared)) {
+      // At this level, certification stands in for FOR SHARE.
+      claimReads(step.statements());
+      routineLocks = Maps.filterValues(routineLocks, lock -> !lock.isShared());
+    }
     // A trial run would repeat a script's DDL, so certification alone protects its rows.
     if (routineLocks.isEmpty()
         || !step.ranges().writes()

@@ -85,8 +85,7 @@ final class LockingCompiler {
     }
     if (request == null) {
       throw Refusal.unsupported(
-          "FOR SHARE in a subquery; leave it out, because a commit fails if its reads have"
-              + " changed");
+          "FOR SHARE in a subquery; lock the rows first, by a query of their own");
     }
     if (!(statement.tree() instanceof StatementTree.SearchedChange change)) {
       throw LockRequest.inSubquery();

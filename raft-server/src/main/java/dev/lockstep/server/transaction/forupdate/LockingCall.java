@@ -109,10 +109,10 @@ public final class LockingCall {
     all.sort(Comparator.comparing(each -> each.lock.whenTaken()));
     for (RoutineLock each : all) {
       List<Lock> rows = each.rows();
-      boolean areFew = rows.size() <= LockingStep.ROW_RANGES_MAX;
+      boolean takesRanges = !each.lock.isShared() && rows.size() <= LockingStep.ROW_RANGES_MAX;
       locks.lockRows(
           rows,
-          areFew ? rows.stream().map(Lock::range).toList() : List.of(),
+          takesRanges ? rows.stream().map(Lock::range).toList() : List.of(),
           each.lock.whenTaken());
     }
   }

@@ -92,8 +92,9 @@ public record ProgramFacts(
     Map<String, RowLock> locks = new HashMap<>(0);
     for (Part part : parts) {
       AnalyzedStatement statement = part.statement();
-      if (statement.lock() != null && statement.sql().endsWith(markOf(statement.lock()))) {
-        locks.put(statement.sql(), statement.lock());
+      RowLock lock = markedLockOf(statement);
+      if (lock != null && (!lock.isShared() || writes())) {
+        locks.put(statement.sql(), lock);
       }
     }
     return locks;
@@ -104,14 +105,39 @@ public record ProgramFacts(
    * from the same statement without a lock, or with another one.
    */
   public static AnalyzedStatement marked(AnalyzedStatement statement) {
-    return statement.lock() == null
-        ? statement
-        : statement.withSql(statement.sql() + markOf(statement.lock()));
+    RowLock lock = lockOf(statement);
+    return lock == null ? statement : statement.withSql(statement.sql() + markOf(lock));
+  }
+
+  private static RowLock lockOf(AnalyzedStatement statement) {
+    return statement.lock() != null ? statement.lock() : statement.sharedRows();
+  }
+
+  private static RowLock markedLockOf(AnalyzedStatement statement) {
+    RowLock lock = lockOf(statement);
+    return lock != null && statement.sql().endsWith(markOf(lock)) ? lock : null;
+  }
+
+  private boolean writes() {
+    return code.hasAnswer()
+        || code.has(Op.OnDeferred.class)
+        || parts.stream()
+            .map(Part::statement)
+            .anyMatch(each -> each.writes() || each.lock() != null);
+  }
+
+  /** Whether a FOR SHARE takes no row locks. A program that only reads runs without any. */
+  private boolean claims(AnalyzedStatement part) {
+    return part.sharesLock()
+        && (part.sharedRows() == null || markedLockOf(part) == null || !writes());
   }
 
   private static String markOf(RowLock lock) {
-    return " /* locks %s: %s */"
-        .formatted(Integer.toHexString(lock.keys().toString().hashCode()), lock.whenTaken().name());
+    return " /* %s %s: %s */"
+        .formatted(
+            lock.isShared() ? lock.strength().name() : "locks",
+            Integer.toHexString(lock.keys().toString().hashCode()),
+            lock.whenTaken().name());
   }
 
   /** Returns these facts after a RETURNING clause was added to the {@link Op.Answer}. */
@@ -162,15 +188,12 @@ public record ProgramFacts(
     // A malformed program must fail here, and not on the replicas.
     RoutineProgram.parse(text);
     List<AnalyzedStatement> all = parts.stream().map(Part::statement).toList();
-    boolean writes =
-        code.hasAnswer()
-            || code.has(Op.OnDeferred.class)
-            || all.stream().anyMatch(each -> each.writes() || each.lock() != null);
+    boolean writes = writes();
     StatementKind kind = writes ? StatementKind.DML : StatementKind.QUERY;
     return new StatementBuilder(text, kind)
         .program(this)
         .writes(writes)
-        .sharesLock(all.stream().anyMatch(AnalyzedStatement::sharesLock))
+        .sharesLock(all.stream().anyMatch(this::claims))
         .emptiesTable(all.stream().anyMatch(AnalyzedStatement::emptiesTable))
         .parameterCount(code.parameters())
         .usesLastInsertRowid(all.stream().anyMatch(AnalyzedStatement::usesLastInsertRowid))

@@ -56,6 +56,31 @@ final class BrokenLocksIT extends RowLocksFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void callWaitsForTheRowOfItsForShare(boolean autoCommit) throws Exception {
+    Connection first = withOnlyChild();
+
+    Future<String> call = waiting(autoCommit ? auto : begin(PLAIN), "CALL attach()");
+
+    assertThat(outcome(first, "commit")).isEqualTo("ok");
+    call.get();
+  }
+
+  @Test
+  void forShareOfCallKeepsWritersWaiting() throws Exception {
+    Connection caller = begin(PLAIN);
+    run(caller, "CALL attach()");
+    run(caller, "SELECT sum(priority) FROM job");
+
+    run(auto, "UPDATE job SET priority = 6");
+
+    Future<String> update = waiting(auto, "UPDATE item SET n = 0 WHERE id = 1");
+
+    assertThat(outcome(caller, "commit")).isEqualTo("ok");
+    assertThat(update.get()).isEqualTo("1");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -64,8 +89,6 @@ final class BrokenLocksIT extends RowLocksFixture {
           serializable   | false | CALL book(1)
           serializable   | false | SELECT 1 FROM item WHERE id = 1 FOR UPDATE; %s
           serializable   | false | SELECT 1 FROM item WHERE id = 1 FOR SHARE; %s
-          read_committed | true  | CALL attach()
-          read_committed | false | CALL attach()
           read_committed | false | LOCK TABLE item; %s
           read_committed | true  | VACUUM; %s
           """)
