@@ -139,7 +139,7 @@ public final class ActiveTransaction {
 
   private void drop() {
     steps.drop();
-    session.dropRows();
+    session.form.drop();
   }
 
   /** Names the connection's previous transaction, of which this one may be a retry. */

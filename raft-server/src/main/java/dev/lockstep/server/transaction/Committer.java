@@ -225,14 +225,14 @@ public final class Committer {
   /** Call when replicas have returned the entry. Unless DDL explains that, a lock was missed. */
   void returned() {
     if (!steps.schema.isOutdated()) {
-      session.becomeScript();
+      session.form.becomeScript();
     }
   }
 
   /** Validates the steps as far as the leader must. Returns their rows, or null for the script. */
   private ListedRows prepare()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    if (session.listsRows() && steps.schema.isOutdated()) {
+    if (session.form.listsRows() && steps.schema.isOutdated()) {
       session.run(
           List.of(),
           () -> {
@@ -240,7 +240,7 @@ public final class Committer {
             return null;
           });
     }
-    ListedRows rows = session.listedRows();
+    ListedRows rows = session.form.listsRows() ? session.form.rows() : null;
     needsHold =
         rows == null && (!leaderSteps.isEmpty() || (needsExactState && context.holds != null));
     if (rows != null) {

@@ -189,7 +189,7 @@ public final class StepRouter {
       session.becomeLong(LongReason.HIDDEN_EFFECTS);
     }
     if (request.emptiesTable()) {
-      session.becomeScript();
+      session.form.becomeScript();
     }
     return switch (request.form()) {
       case StepRequest.Plain _, StepRequest.IfFailing _ -> runPlain(request);
@@ -357,7 +357,7 @@ public final class StepRouter {
   /** Analyses a step, and gives up the listed rows if it does not go with them. */
   private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
     StepRanges ranges = session.ranges.ofRequest(statements);
-    if (!session.listsRowsWith(ranges) || !ranges.writes()) {
+    if (!session.form.listsRowsWith(ranges) || !ranges.writes()) {
       return ranges;
     }
     List<StatementCommand> rowByRow = ranges.rowByRow();
@@ -371,7 +371,7 @@ public final class StepRouter {
       return withRoutineLocks(request, step, WriterWorkspace::run);
     }
     Workspace.Result result;
-    if (!step.ifFailing() && session.listsRows()) {
+    if (!step.ifFailing() && session.form.listsRows()) {
       result = steps.onlyPlainReads() || knowsOwnWrites() ? snapshot.runUncertified(step) : null;
     } else {
       result = mayUseSnapshot() ? snapshot.run(step) : null;
@@ -451,7 +451,7 @@ public final class StepRouter {
               session.becomeLong(LongReason.HIDDEN_EFFECTS);
             }
             session.validate();
-            locks.setLocksReads(!session.listsRows());
+            locks.setLocksReads(!session.form.listsRows());
             NewStep current = session.translated(step.with(ranges));
             if (current == null && step.ifFailing()) {
               return NO_LONGER_FAILS;

@@ -107,7 +107,7 @@ public final class LockingStep {
     }
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
-    boolean relies = session.listsRows();
+    boolean relies = session.form.listsRows();
     try {
       // With SKIP LOCKED, lock only the rows found and not the ranges searched. The query promises
       // no particular rows, so a row inserted later is not a conflict. Nor is it if the

@@ -64,7 +64,7 @@ public final class PartialReplayWorkspace extends WriterWorkspace {
   public BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
     List<KeyRange> needed =
-        session.listsRows() && ranges.writes() ? ranges.withWholeRows(reads) : reads;
+        session.form.listsRows() && ranges.writes() ? ranges.withWholeRows(reads) : reads;
     BitSet needs = steps.neededBy(needed, steps.dependencies().wholeTablesOf(ranges));
     session.replay(needs);
     return needs;

@@ -10,17 +10,12 @@ import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.legacy.OperationBudget;
-import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.policy.TransactionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.transaction.locking.RowWatch;
 import dev.lockstep.server.transaction.locking.TransactionLocks;
 import dev.lockstep.server.transaction.range.CallCapture;
 import dev.lockstep.server.transaction.range.StepRanges;
-import dev.lockstep.server.transaction.rows.ListedRows;
-import dev.lockstep.server.transaction.rows.RowRecorder;
-import dev.lockstep.server.transaction.rows.StepListing;
 import dev.lockstep.server.transaction.script.ExecutedStep;
 import dev.lockstep.server.transaction.script.ExecutedSteps;
 import dev.lockstep.server.transaction.script.NewStep;
@@ -38,7 +33,6 @@ import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.server.transaction.state.TransactionState;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyRange;
-import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -113,12 +107,10 @@ public final class WriterSession {
    */
   private boolean keepsAllWrites;
 
-  /** The rows that the commit will store, or null if it will run the script. */
-  private ListedRows listed;
-
   /** Whether the open SQLite transaction holds listed rows in place of a step's own effects. */
   private boolean holdsListedRows;
 
+  public final CommitForm form;
   public final Postponement postponement;
   public final RangeRenewal ranges;
   public final RunProgress progress = new RunProgress(System::nanoTime);
@@ -140,9 +132,7 @@ public final class WriterSession {
     this.priorityUntilNanos = state.beganNanos();
     this.postponement = new Postponement(start);
     this.ranges = new RangeRenewal(context, steps, locks.rows);
-    boolean lists =
-        !start.certifiesQueries() && context.replica.format() >= FirstFormat.LISTED_ROWS;
-    this.listed = lists ? new ListedRows(context, steps) : null;
+    this.form = new CommitForm(context, start, steps, locks.rows, this::forgetListedRows);
   }
 
   public boolean isLong() {
@@ -159,75 +149,17 @@ public final class WriterSession {
     }
   }
 
-  /** Whether the commit will store listed rows. That needs intact row locks. */
-  public boolean listsRows() {
-    if (listed != null && !locks.rows.areIntact()) {
-      becomeScript();
-    }
-    return listed != null;
-  }
-
-  /** Like {@link #listsRows}, given the step that is about to run. */
-  public boolean listsRowsWith(StepRanges step) {
-    if (listed != null
-        && ((step.writes() && step.hasHiddenEffects()) || listed.maySeeNewRowids(step))) {
-      becomeScript();
-    }
-    return listsRows();
-  }
-
-  /** Returns null unless the transaction {@link #listsRows}. */
-  public ListedRows listedRows() {
-    return listsRows() ? listed : null;
-  }
-
-  /** Gives up the listed rows for good. All steps must then show the same results on one state. */
-  public void becomeScript() {
-    if (listed == null) {
-      return;
-    }
-    if (listed.hasMetDefinition()) {
-      steps.schema.noteBrokenLocks();
-    }
-    listed = null;
-    context.counters.count(Event.BECAME_SCRIPT);
-    steps.dropRows();
+  /** A script needs the validation that listed rows have spared its steps. */
+  private void forgetListedRows() {
     if (steps.dataSteps() > 0 && (holdsListedRows || !holdsAllSteps())) {
       invalid = true;
       steps.limitValidAt(-1);
     }
   }
 
-  /** Frees the rows of a transaction that has ended. */
-  public void dropRows() {
-    listed = null;
-  }
-
-  /** Starts recording the rows of a write. Returns null for another step, and in a script. */
-  RowRecorder record(StepRanges step) {
-    return listed != null && step != null && step.writes() ? listed.record(step, script) : null;
-  }
-
-  /** See {@link ListedRows#list}. */
-  StepListing list(RowRecorder recorder, StepRanges write, SessionValues before)
-      throws SQLException {
-    return listed.list(recorder, write, before, script, ran::get);
-  }
-
-  /** Adds the rows that the last step has written and locked, or else becomes a script. */
-  void listLastStep(boolean succeeded, StepListing rows, boolean inPlace) throws SQLException {
-    List<Lock> locked = locks.rows.takeRecent();
-    ExecutedStep step = steps.list().getLast();
-    if (listsRows()) {
-      // Only a long transaction runs its savepoint statements, and it keeps no track of them.
-      boolean isListed =
-          rows == null
-              ? !succeeded || step.isPlainQuery
-              : listed.add(step, rows, inPlace ? script : null);
-      if (!isListed || !listed.addLocked(locked)) {
-        becomeScript();
-      }
-    }
+  /** Whether the open SQLite transaction has the effects of the step at this position. */
+  boolean isInPlace(int position) {
+    return ran.get(position);
   }
 
   /** Whether rerunning all of the transaction's statements would cost little. */
@@ -288,7 +220,7 @@ public final class WriterSession {
 
   /** Whether the open SQLite transaction holds exactly what replicas will make of the commit. */
   public boolean holdsCommit() {
-    if (listed == null) {
+    if (form.rows() == null) {
       return holdsAllSteps();
     }
     return isOpen()
@@ -476,8 +408,8 @@ public final class WriterSession {
     access.beginMarked(this, start.foreignKeys());
     ran.clear();
     holdsListedRows = false;
-    if (listed != null) {
-      listed.noteRestart();
+    if (form.rows() != null) {
+      form.rows().noteRestart();
     }
     invalid = false;
     progress.restart();
@@ -497,9 +429,7 @@ public final class WriterSession {
     if (!ranges.renew()) {
       becomeLong(LongReason.HIDDEN_EFFECTS);
     }
-    if (listsRows() && !listed.suitSchema()) {
-      becomeScript();
-    }
+    form.followSchema();
     if (!access.isOpenFor(this)) {
       replayCost = 0;
       keepsAllWrites = false;
@@ -519,7 +449,7 @@ public final class WriterSession {
       if (!runMissing(allSteps(), false)) {
         validate();
       }
-    } else if (listed == null && !renewOrPostpone(latest)) {
+    } else if (form.rows() == null && !renewOrPostpone(latest)) {
       return;
     }
     postponement.end();
@@ -529,7 +459,7 @@ public final class WriterSession {
 
   /** A long transaction does not find out which rows its writes pick on other data. */
   private void noteAffectedWrites(long latest) throws SQLException {
-    if (listed == null
+    if (form.rows() == null
         && locks.rows.isReadCommitted()
         && !steps.definesSchema()
         && steps
@@ -686,7 +616,7 @@ public final class WriterSession {
           // It may have picked other rows than it has locked, so the commit breaks their locks.
           locks.rows.noteGap();
         }
-      } else if (listed == null || step.isSavepoint()) {
+      } else if (form.rows() == null || step.isSavepoint()) {
         runAgain(i, step);
       } else if (!storeAgain(step)) {
         return false;
@@ -704,9 +634,9 @@ public final class WriterSession {
     holdsListedRows = true;
     if (step.listed != null) {
       context.counters.count(Event.REPLAYED_STEP);
-      if (!listed.replay(step.listed, script)) {
+      if (!form.rows().replay(step.listed, script)) {
         access.rollback();
-        becomeScript();
+        form.becomeScript();
         return false;
       }
     }

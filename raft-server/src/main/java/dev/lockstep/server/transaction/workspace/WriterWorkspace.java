@@ -19,6 +19,7 @@ import dev.lockstep.server.transaction.locking.RowWatch;
 import dev.lockstep.server.transaction.locking.TransactionLocks;
 import dev.lockstep.server.transaction.range.CallCapture;
 import dev.lockstep.server.transaction.range.StepRanges;
+import dev.lockstep.server.transaction.rows.ListedRows;
 import dev.lockstep.server.transaction.rows.RowRecorder;
 import dev.lockstep.server.transaction.rows.StepListing;
 import dev.lockstep.server.transaction.script.ExecutedStep;
@@ -347,7 +348,11 @@ public abstract class WriterWorkspace implements Workspace {
       script.fuel().fill(Fuel.UNLIMITED);
       SessionValues before = script.values();
       CommandResult result;
-      RowRecorder recorder = session.record(ranges);
+      ListedRows listed = session.form.rows();
+      RowRecorder recorder =
+          listed != null && ranges != null && ranges.writes()
+              ? listed.record(ranges, script)
+              : null;
       try (recorder) {
         numbers.beforeStep(runner);
         runner.sendRowsTo(step.large().sink());
@@ -379,7 +384,7 @@ public abstract class WriterWorkspace implements Workspace {
         }
         StepListing rows =
             recorder != null && result instanceof CommandResult.Executed
-                ? session.list(recorder, ranges, before)
+                ? listed.list(recorder, ranges, before, script, session::isInPlace)
                 : null;
         return new Run(result, taken, script.statementsRun(), cpuNanos, rows);
       }
@@ -395,7 +400,8 @@ public abstract class WriterWorkspace implements Workspace {
     if (inPlace) {
       session.ranLastStep();
     }
-    session.listLastStep(run.result instanceof CommandResult.Executed, run.rows, inPlace);
+    session.form.addLastStep(
+        run.result instanceof CommandResult.Executed, run.rows, inPlace ? session.script() : null);
     return run.outcome();
   }
 
