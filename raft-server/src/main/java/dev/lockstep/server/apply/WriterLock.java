@@ -172,6 +172,13 @@ public final class WriterLock {
     }
   }
 
+  /** Whether a step is running, which an entry of the log would interrupt if it is slow. */
+  public boolean isRunning() {
+    synchronized (monitor) {
+      return running != null;
+    }
+  }
+
   /** Whether a thread waits for the lock. */
   public boolean isWaitedFor() {
     return lock.hasQueuedThreads();

@@ -96,9 +96,10 @@ public final class Handover {
 
   /** Notes the holders that have paused, in case this node fails. Call periodically. */
   public void sweep(ReplicatedLog log) {
-    // Any entry would undo the work that a long transaction has on the writer.
+    // Any entry would undo a slow step, or the work that a long transaction has on the writer.
     if (isUnderWay()
         || !mayNote(log.status())
+        || context.writer.lock().isRunning()
         || open.stream().anyMatch(ActiveTransaction::isLong)) {
       return;
     }
