@@ -172,10 +172,11 @@ public final class WriterLock {
     }
   }
 
-  /** Whether a step is running, which an entry of the log would interrupt if it is slow. */
-  public boolean isRunning() {
+  /** Whether the same work has been running for longer than this. */
+  public boolean isRunningFor(long millis) {
     synchronized (monitor) {
-      return running != null;
+      return running != null
+          && System.nanoTime() - runningSinceNanos > TimeUnit.MILLISECONDS.toNanos(millis);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.transaction.shared.TransactionContext;
+import dev.lockstep.server.transaction.state.BlockingBudget;
 import dev.lockstep.server.transaction.state.TransactionView;
 import dev.lockstep.sql.runtime.FirstFormat;
 import java.util.Collection;
@@ -99,7 +100,7 @@ public final class Handover {
     // Any entry would undo a slow step, or the work that a long transaction has on the writer.
     if (isUnderWay()
         || !mayNote(log.status())
-        || context.writer.lock().isRunning()
+        || context.writer.lock().isRunningFor(BlockingBudget.SHORT_MILLIS)
         || open.stream().anyMatch(ActiveTransaction::isLong)) {
       return;
     }
