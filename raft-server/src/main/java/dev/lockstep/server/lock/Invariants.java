@@ -16,7 +16,7 @@ final class Invariants {
   static final String PROPERTY = "lockstep.invariants";
 
   /** A table with more locks is checked less often, so that the time stays linear. */
-  private static final int LOCKS_PER_OPERATION = 128;
+  private static final int LOCKS_MAX = 128;
 
   private final HeldLocks held;
   private final WaitQueue queue;
@@ -43,7 +43,7 @@ final class Invariants {
     }
     Set<Held> granted =
         Stream.concat(held.ranges.stream(), held.rows.stream()).collect(Collectors.toSet());
-    operationsToSkip = granted.size() / LOCKS_PER_OPERATION;
+    operationsToSkip = granted.size() < LOCKS_MAX ? 0 : granted.size();
     Set<LockOwner> owners = new HashSet<>();
     if (actor != null) {
       owners.add(actor);

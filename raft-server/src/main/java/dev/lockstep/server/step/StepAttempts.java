@@ -242,8 +242,9 @@ final class StepAttempts {
   /** A translation lacks the tables of a LOCK TABLE, and that of a DO block any trace of it. */
   private static void claimLockedTables(Execute execute, Plan plan, ActiveTransaction active) {
     boolean sharesLock = sharesLock(plan);
+    boolean hasProgram = plan.hasProgram();
     for (StatementCall call : execute.calls()) {
-      if (sharesLock || (plan.hasProgram() && DO.matcher(call.sql()).find())) {
+      if (sharesLock || (hasProgram && DO.matcher(call.sql()).find())) {
         LOCK.matcher(call.sql())
             .results()
             .forEach(lock -> active.statements().claimTablesIn(lock.group(1)));
