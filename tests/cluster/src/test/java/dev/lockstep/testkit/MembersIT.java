@@ -203,6 +203,9 @@ final class MembersIT {
       try (SteadyWriters writers = SteadyWriters.startSlow(cluster.jdbcUrl(), 4)) {
         for (String id : List.of("n1", "n2", "n3")) {
           cluster.awaitMembers(PATIENCE, "n1", "n2", "n3");
+          // The driver learns a new address only from a node that it can still reach.
+          long known = writers.written();
+          await().atMost(PATIENCE).until(() -> writers.written() > known + 10);
           cluster.stop(id);
           cluster.startElsewhere(id);
         }
