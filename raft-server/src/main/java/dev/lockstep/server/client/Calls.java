@@ -436,7 +436,12 @@ final class Calls {
       if (known != null) {
         ModeAnswers.attach(request, known);
       }
-      if (plan.needsTransaction() && !execute.readOnly()) {
+      if (plan.onlyLocksRows() && execute.readOnly()) {
+        // The driver tries each query as a read-only request first, and now sends it as a write.
+        return Failures.statement(
+            SqlState.READ_ONLY_TRANSACTION, "rows cannot be locked on a read-only connection");
+      }
+      if ((plan.needsTransaction() || plan.onlyLocksRows()) && !execute.readOnly()) {
         return runAsSteps(request, execute);
       }
       if (plan.databaseCommand() != null) {

@@ -279,6 +279,16 @@ public record Plan(
     return locks;
   }
 
+  /** Whether the plan locks rows, but writes none. */
+  public boolean onlyLocksRows() {
+    for (Statement statement : statements) {
+      if (statement.analyzed().lock() != null || statement.analyzed().sharedRows() != null) {
+        return !writes;
+      }
+    }
+    return false;
+  }
+
   /** Whether the plan is one statement with SKIP LOCKED or NOWAIT, if only in a routine. */
   public boolean avoidsRowWaits() {
     return statements.size() == 1

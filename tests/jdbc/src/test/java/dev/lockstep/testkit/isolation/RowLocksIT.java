@@ -175,6 +175,32 @@ final class RowLocksIT extends RowLocksFixture {
     holder.commit();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UPDATE", "SHARE"})
+  void autocommitQueryRespectsALockedRowAndKeepsNoLock(String strength) throws Exception {
+    String jobs = "SELECT priority FROM job ORDER BY id FOR " + strength;
+    run(auto, "INSERT INTO job VALUES (2, 7)");
+    Connection holder = begin(PLAIN);
+    run(holder, "UPDATE job SET priority = 6 WHERE id = 1");
+    Connection reader = connect(PLAIN);
+
+    assertThat(outcome(reader, jobs + " NOWAIT")).isEqualTo("55P03");
+    assertThat(run(reader, jobs + " SKIP LOCKED")).isEqualTo("7");
+    Future<String> query = waiting(reader, jobs);
+    holder.commit();
+
+    assertThat(Sql.rows(query.get())).containsExactly("6", "7");
+    assertThat(run(holder, "SELECT id FROM job WHERE id = 2 FOR UPDATE NOWAIT")).isEqualTo("2");
+  }
+
+  @Test
+  void readOnlyConnectionCannotLockInAutocommitMode() throws SQLException {
+    Connection reader = connect(PLAIN);
+    reader.setReadOnly(true);
+
+    assertThat(outcome(reader, "SELECT id FROM job FOR UPDATE")).isEqualTo("25006");
+  }
+
   @Test
   void autocommitWorkersClaimEachFreeJobOnce() throws Exception {
     String claim =
