@@ -93,7 +93,7 @@ public record ProgramFacts(
     for (Part part : parts) {
       AnalyzedStatement statement = part.statement();
       RowLock lock = markedLockOf(statement);
-      if (lock != null && (!lock.isShared() || writes())) {
+      if (lock != null) {
         locks.put(statement.sql(), lock);
       }
     }
@@ -123,13 +123,12 @@ public record ProgramFacts(
         || code.has(Op.OnDeferred.class)
         || parts.stream()
             .map(Part::statement)
-            .anyMatch(each -> each.writes() || each.lock() != null);
+            .anyMatch(each -> each.writes() || each.lock() != null || markedLockOf(each) != null);
   }
 
-  /** Whether a FOR SHARE takes no row locks. A program that only reads runs without any. */
-  private boolean claims(AnalyzedStatement part) {
-    return part.sharesLock()
-        && (part.sharedRows() == null || markedLockOf(part) == null || !writes());
+  /** Whether a FOR SHARE takes no row locks. */
+  private static boolean claims(AnalyzedStatement part) {
+    return part.sharesLock() && (part.sharedRows() == null || markedLockOf(part) == null);
   }
 
   private static String markOf(RowLock lock) {
@@ -193,7 +192,7 @@ public record ProgramFacts(
     return new StatementBuilder(text, kind)
         .program(this)
         .writes(writes)
-        .sharesLock(all.stream().anyMatch(this::claims))
+        .sharesLock(all.stream().anyMatch(ProgramFacts::claims))
         .emptiesTable(all.stream().anyMatch(AnalyzedStatement::emptiesTable))
         .parameterCount(code.parameters())
         .usesLastInsertRowid(all.stream().anyMatch(AnalyzedStatement::usesLastInsertRowid))

@@ -74,6 +74,8 @@ abstract class RowLocksFixture {
           END IF; END $$;
         CREATE PROCEDURE attach() LANGUAGE plpgsql AS $$ BEGIN
           PERFORM 1 FROM item WHERE id = 1 FOR SHARE; INSERT INTO line (item) VALUES (1); END $$;
+        CREATE FUNCTION pinned(which INT) RETURNS INT LANGUAGE sql
+          AS $$ SELECT n FROM item WHERE id = which FOR SHARE $$;
         CREATE PROCEDURE urgent() LANGUAGE plpgsql AS $$ DECLARE which INT; BEGIN
           SELECT id INTO which FROM item ORDER BY n, id DESC LIMIT 1;
           UPDATE item SET name = NULL WHERE id = which; INSERT INTO line (item) VALUES (which);

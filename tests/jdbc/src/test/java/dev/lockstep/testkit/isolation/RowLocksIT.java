@@ -34,6 +34,8 @@ final class RowLocksIT extends RowLocksFixture {
           SELECT n FROM item WHERE id = 7 FOR UPDATE      | CALL bump(7)                             |
           SELECT n FROM item WHERE id = 7 FOR UPDATE      | INSERT INTO line (item) VALUES (7)       | 1
           SELECT n FROM item WHERE id = 7 FOR SHARE       | UPDATE item SET n = 0 WHERE id = 7       | 1
+          WITH shared AS (SELECT n FROM item WHERE id = 7 FOR SHARE) SELECT n FROM shared | UPDATE item SET n = 0 WHERE id = 7 | 1
+          SELECT pinned(7)                                | UPDATE item SET n = 0 WHERE id = 7       | 1
           SELECT n FROM item WHERE id = 7 FOR KEY SHARE   | DELETE FROM item WHERE id = 7            | 1
           UPDATE tag SET n = 1 WHERE name = 'a'           | UPDATE tag SET n = n + 1 WHERE name = 'a' RETURNING n | 2
           INSERT INTO line (item) VALUES (7)              | DELETE FROM item WHERE id = 7            | 23503
