@@ -3,6 +3,7 @@ package dev.lockstep.testkit.soak;
 import com.google.common.base.Ascii;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +77,9 @@ final class SoakReport {
     count("Errors other than conflicts", "SQLSTATE " + state);
     boolean byRecovery =
         recoveryExpected && state.equals("57P01") && e.getMessage().contains("was recovered");
-    if (!state.matches(TOLERATED_STATES) && !byRecovery) {
+    // A login that finds no majority in time reports a node's refusal, if one has answered.
+    boolean byLogin = state.equals("57P03") && e.getCause() instanceof IOException;
+    if (!state.matches(TOLERATED_STATES) && !byRecovery && !byLogin) {
       violation("SQLSTATE " + state, Throwables.getStackTraceAsString(e));
     }
   }
