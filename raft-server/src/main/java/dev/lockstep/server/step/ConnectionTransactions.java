@@ -2,8 +2,10 @@ package dev.lockstep.server.step;
 
 import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Isolation;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionParameters;
 import dev.lockstep.protocol.TransactionRequest.Commit;
@@ -127,9 +129,7 @@ public final class ConnectionTransactions {
       return transaction.results().claim(request, execute, database.replica().appliedIndex());
     }
     try {
-      return transaction
-          .results()
-          .step(execute, () -> stepIfPermitted(request, execute, transaction));
+      return transaction.results().step(execute, () -> runStep(request, execute, transaction));
     } finally {
       noteRowLocks(transaction);
     }
@@ -195,9 +195,9 @@ public final class ConnectionTransactions {
     return clock != 0 && ClockValue.millis(clock) - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX;
   }
 
-  /** Runs a step, and withholds its answer if it may stem from a write that is now forbidden. */
-  private ServerMessage stepIfPermitted(
-      Request request, Execute execute, OpenTransaction transaction) throws RefusedException {
+  /** Runs a step, and withholds its answer if the leadership or a right has ended meanwhile. */
+  private ServerMessage runStep(Request request, Execute execute, OpenTransaction transaction)
+      throws RefusedException {
     ServerMessage answer;
     try {
       answer = steps.run(request, execute, transaction);
@@ -207,11 +207,15 @@ public final class ConnectionTransactions {
       }
       answer = calls.step(request, execute, transaction);
     }
-    if (transaction.writes().areStillPermitted()) {
-      return answer;
+    if (!database.leads()) {
+      // The step may have got a row whose holder is on its way to the next leader.
+      transaction.rollback();
+      return Failures.notLeader(database.topology());
+    } else if (!transaction.writes().areStillPermitted()) {
+      transaction.rollback();
+      return Failures.transactionLost(OpenTransaction.REVOKED);
     }
-    transaction.rollback();
-    return Failures.transactionLost(OpenTransaction.REVOKED);
+    return answer;
   }
 
   /**
@@ -303,12 +307,18 @@ public final class ConnectionTransactions {
         resume.seed(),
         foreignKeys);
     OpenTransaction transaction = latest;
+    ServerMessage answer;
     try {
-      return transaction.results().replay(resume, () -> calls.replay(request, resume, transaction));
+      answer =
+          transaction.results().replay(resume, () -> calls.replay(request, resume, transaction));
     } finally {
       noteRowLocks(transaction);
+    }
+    // A client that has come just before this node began to serve will come again.
+    if (!(answer instanceof Failure failure && failure.kind() == FailureKind.NOT_LEADER)) {
       database.transactions().returningHolders().returned(resume.seed());
     }
+    return answer;
   }
 
   private void beginWriting(

@@ -152,6 +152,25 @@ final class LeaderChangeLocksIT {
     assertThat(run(writer, "SELECT n FROM seat WHERE id = 1")).isEqualTo(before + 101);
   }
 
+  /** The old leader ends the holder first, then a hundred others, and the waiter last. */
+  @Test
+  void waiterGetsNoRowFromALeaderThatStepsDown() throws Exception {
+    Connection holder = connect(false, "");
+    run(holder, LOCK);
+    for (int i = 0; i < 100; i++) {
+      run(connect(false, ""), "INSERT INTO seat VALUES (" + (100 + i) + ", 0)");
+    }
+    Connection standby = connect(false, "");
+    Future<Integer> waiting = threads.submit(() -> run(standby, LOCK));
+
+    changeLeader("transfer");
+    run(connect(true, ""), "UPDATE seat SET n = 0 WHERE id = 2");
+
+    assertThat(waiting).isNotDone();
+    holder.commit();
+    waiting.get();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"transfer", "stop"})
   void plannedChangeFailsNoShortTransaction(String how) throws Exception {
