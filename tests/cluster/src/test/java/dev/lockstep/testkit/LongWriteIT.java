@@ -29,6 +29,9 @@ final class LongWriteIT {
           + " x + 1 FROM i) SELECT x FROM i)";
   private static final int ROWS = 300_000;
 
+  /** The nodes share one heap. Collecting it on a busy machine must not start an election. */
+  private static final int ELECTION_MILLIS = 10_000;
+
   @TempDir private Path directory;
 
   @Test
@@ -213,7 +216,11 @@ final class LongWriteIT {
 
   private LocalCluster start(TransactionOptions options) throws Exception {
     LocalCluster cluster =
-        LocalCluster.start(directory, 3, config -> config.withTransactions(options));
+        LocalCluster.start(
+            directory,
+            3,
+            config ->
+                config.withTransactions(options).withElectionTimeoutMillis(ELECTION_MILLIS));
     cluster.awaitLeader(PATIENCE);
     return cluster;
   }
