@@ -219,8 +219,7 @@ final class LongWriteIT {
         LocalCluster.start(
             directory,
             3,
-            config ->
-                config.withTransactions(options).withElectionTimeoutMillis(ELECTION_MILLIS));
+            config -> config.withTransactions(options).withElectionTimeoutMillis(ELECTION_MILLIS));
     cluster.awaitLeader(PATIENCE);
     return cluster;
   }
