@@ -36,6 +36,7 @@ final class SoakApplication implements AutoCloseable {
   private static final int ACCOUNTS = 10;
   private static final int LISTS = 6;
   private static final int KEYS_PER_ROUND = 10;
+  private static final String LIST_CLIENT = "list client ";
   private static final List<ClientProfile> BOTH_LEVELS = List.of(PLAIN, SERIALIZABLE, CERTIFIED);
   private static final List<ClientProfile> ONLY_SERIALIZABLE =
       List.of(SERIALIZABLE, SERIALIZABLE, AUTOSAVING);
@@ -141,14 +142,13 @@ final class SoakApplication implements AutoCloseable {
 
   void beginRound(int round) throws SQLException {
     deleteLists();
-    listClients = new Clients();
     lists = new ListClient.Lists(url, round * KEYS_PER_ROUND, LISTS, listClients);
     // Other checkers, such as Elle, know only one level for a whole history.
     List<ClientProfile> profiles = round % 2 == 0 ? ONLY_SERIALIZABLE : BOTH_LEVELS;
     for (int i = 0; i < profiles.size(); i++) {
       Random own = new Random(random.nextLong());
       ClientProfile profile = profiles.get(i);
-      start(listClients, "list client " + i, () -> new ListClient(lists, own, profile));
+      start(listClients, LIST_CLIENT + i, () -> new ListClient(lists, own, profile));
     }
   }
 
@@ -183,7 +183,12 @@ final class SoakApplication implements AutoCloseable {
     listClients.exceptions().forEach(report::exception);
     reportWrongAnswers();
     tokens.check();
-    return lists.finish();
+    List<ListTransaction> history = lists.finish();
+    // The heap is measured between rounds. A long round's history would look like a leak there.
+    running.keySet().removeIf(name -> name.startsWith(LIST_CLIENT));
+    listClients = new Clients();
+    lists = null;
+    return history;
   }
 
   /** Ends all clients, and compares the replayed feeds and the tokens with the tables. */
