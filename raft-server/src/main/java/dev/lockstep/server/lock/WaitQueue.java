@@ -348,7 +348,10 @@ final class WaitQueue {
     for (LockRequest request : queue) {
       Conflict conflict = request.conflict;
       verify(request.owner.request == request && !request.owner.closed, "a request has no owner");
-      verify(request.outcome().isDone() == (conflict == null), "a request has the wrong outcome");
+      // A waiter that gives up cancels the outcome at any time, and leaves the queue later.
+      verify(
+          request.outcome().isDone() == (conflict == null) || request.outcome().isCancelled(),
+          "a request has the wrong outcome");
       if (conflict != null) {
         LockOwner blocker = conflict.blocker();
         verify(

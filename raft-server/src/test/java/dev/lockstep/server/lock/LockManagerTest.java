@@ -203,6 +203,18 @@ final class LockManagerTest {
   }
 
   @Test
+  void cancelledRequestStaysQueuedUntilItsOwnerLeaves() {
+    holds(alice, LockMode.UPDATE, "a");
+    waits(bob, LockMode.UPDATE, "a").cancel(false);
+    CompletableFuture<Outcome> next = waits(carol, LockMode.UPDATE, "a");
+
+    manager.close(bob);
+    manager.close(alice);
+
+    assertThat(next).isCompletedWithValue(Outcome.GRANTED);
+  }
+
+  @Test
   void readersQueueBehindACommitExceptThoseThatItWaitsFor() {
     holds(alice, LockMode.SHARED, "a");
     LockRequest commit =
