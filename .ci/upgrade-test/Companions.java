@@ -121,9 +121,10 @@ final class Companions implements AutoCloseable {
     for (String sql : List.of(ALL, COMPUTED, DAY, write)) {
       expectAsBefore("HTTP with the dialect: " + sql, post(node, sql, true));
     }
-    // Without the dialect, only stored values stay: expressions get PostgreSQL's SQL.
+    // Without the dialect, only stored values stay: expressions and type names become the dialect's.
     for (String sql : List.of(ALL, write)) {
-      expectAsBefore("HTTP: " + sql, post(node, sql, false));
+      String answer = post(node, sql, false);
+      expectAsBefore("HTTP: " + sql, answer.replaceAll(",\"decltype\":\"[^\"]*\"", ""));
     }
     report(stage + ": the web port of " + node);
   }
