@@ -14,6 +14,10 @@
   <name>Lockstep: Calcite</name>
   <description>Queries in standard SQL, and types of expressions, by Apache Calcite.</description>
 
+  <properties>
+    <test.jvms.perCore>1</test.jvms.perCore>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

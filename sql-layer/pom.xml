@@ -17,6 +17,7 @@
   <properties>
     <!-- Its order of texts belongs to the data format: see CollationOrderTest. -->
     <icu4j.version>79.1</icu4j.version>
+    <test.jvms.perCore>1</test.jvms.perCore>
   </properties>
 
   <dependencies>
