@@ -100,8 +100,8 @@ final class GeneratedSchedulesIT {
   }
 
   /**
-   * A transaction with a table or advisory lock is certified, and may fail. Its read locks can also
-   * close a deadlock with another one, so a rare failure of those is tolerated.
+   * A transaction with a table lock is certified, and may fail. Its read locks can also close a
+   * deadlock with another one, so a rare failure of those is tolerated.
    */
   @Test
   void locksInOrderShowNoAnomalyAndHardlyAFailure() throws Exception {
@@ -109,7 +109,7 @@ final class GeneratedSchedulesIT {
 
     check("locks in order", clients, NO_FAULT);
 
-    assertThat(clients.attempts(each -> each.hasFailed() && !each.transaction().hasCoarseLock()))
+    assertThat(clients.attempts(each -> each.hasFailed() && !each.transaction().hasTableLock()))
         .hasSizeLessThanOrEqualTo(TRANSACTIONS / 100);
   }
 
@@ -216,6 +216,6 @@ final class GeneratedSchedulesIT {
   }
 
   private static String groupOf(GeneratedTransaction transaction) {
-    return transaction.kind + (transaction.hasCoarseLock() ? " with a table or advisory lock" : "");
+    return transaction.kind + (transaction.hasTableLock() ? " with a table lock" : "");
   }
 }

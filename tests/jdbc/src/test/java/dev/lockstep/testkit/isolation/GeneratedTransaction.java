@@ -99,10 +99,9 @@ final class GeneratedTransaction {
     return anomalies.stream().map(anomaly -> anomaly + " in " + this).toList();
   }
 
-  /** Whether it has taken a lock after which Lockstep certifies the queries of every client. */
-  boolean hasCoarseLock() {
-    return statements.stream()
-        .anyMatch(sql -> sql.startsWith("LOCK TABLE") || sql.contains("pg_advisory"));
+  /** Whether it has locked a table, after which Lockstep certifies the queries of every client. */
+  boolean hasTableLock() {
+    return statements.stream().anyMatch(sql -> sql.startsWith("LOCK TABLE"));
   }
 
   @Override

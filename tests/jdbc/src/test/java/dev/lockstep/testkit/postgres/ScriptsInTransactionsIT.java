@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@link Script}s at READ COMMITTED, which rewrites the writes of a transaction. Each
- * write gets a transaction of its own, and an advisory lock makes every second commit a certified
- * one. The answers must be the recorded ones.
+ * Runs the {@link Script}s with a transaction for each write. Every second one is SERIALIZABLE, so
+ * that both forms of a commit occur: listed rows, and a script. The answers must be the recorded
+ * ones.
  */
 @Tag("slow")
 @ExtendWith(InUtc.class)
@@ -80,15 +80,16 @@ final class ScriptsInTransactionsIT {
     return pattern.matcher(asked.sql()).find();
   }
 
-  private static Answer inTransaction(Connection connection, Case asked, boolean isCertified)
+  private static Answer inTransaction(Connection connection, Case asked, boolean isSerializable)
       throws SQLException {
+    int usualLevel = connection.getTransactionIsolation();
+    if (isSerializable) {
+      connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+    }
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       Answer answer = Answer.of(connection, asked, Reading.EXACT);
       if (!answer.failed()) {
-        if (isCertified) {
-          statement.execute("SELECT pg_advisory_xact_lock(1)");
-        }
         connection.commit();
       }
       return answer;
@@ -97,6 +98,7 @@ final class ScriptsInTransactionsIT {
     } finally {
       connection.rollback();
       connection.setAutoCommit(true);
+      connection.setTransactionIsolation(usualLevel);
     }
   }
 }
