@@ -121,7 +121,7 @@ final class Companions implements AutoCloseable {
     for (String sql : List.of(ALL, COMPUTED, DAY, write)) {
       expectAsBefore("HTTP with the dialect: " + sql, post(node, sql, true));
     }
-    // Without the dialect, only stored values stay: expressions and type names become the dialect's.
+    // Without the dialect, only stored values stay: expressions and type names may change.
     for (String sql : List.of(ALL, write)) {
       String answer = post(node, sql, false);
       expectAsBefore("HTTP: " + sql, answer.replaceAll(",\"decltype\":\"[^\"]*\"", ""));
