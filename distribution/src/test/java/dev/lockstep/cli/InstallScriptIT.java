@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code install.sh} of {@code lockstep init}, with an archive whose program does nothing. */
 @Tag("slow")
+@Tag("release")
 final class InstallScriptIT {
   private static final String INSTALL = "ssh -t db1 sudo sh db1/install.sh ";
   private static final String DISTRIBUTION = "lockstep-1.tar.gz";

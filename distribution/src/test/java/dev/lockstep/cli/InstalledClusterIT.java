@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does on the first evening, with the archive alone. */
 @Tag("slow")
+@Tag("release")
 final class InstalledClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String DATABASE =

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * other cases.
  */
 @Tag("slow")
+@Tag("release")
 final class InvertedIndexIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ATTEMPTS_MAX = 40;

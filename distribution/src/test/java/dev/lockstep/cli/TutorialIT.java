@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * text} blocks, where "…" stands for anything. Only ports and timeouts differ from the page.
  */
 @Tag("slow")
+@Tag("release")
 final class TutorialIT {
   private static final Path PAGE = Path.of("../docs/start/TUTORIAL.md");
   private static final Duration PATIENCE = Duration.ofMinutes(5);

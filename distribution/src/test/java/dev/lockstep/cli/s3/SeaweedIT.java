@@ -25,6 +25,7 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 
 /** The store of others as it behaves, not as we think that it does. */
 @Tag("slow")
+@Tag("release")
 final class SeaweedIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

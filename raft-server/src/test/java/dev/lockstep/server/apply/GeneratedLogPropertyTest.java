@@ -85,6 +85,7 @@ final class GeneratedLogPropertyTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void replicasAreAlikeUnderTheDialectWithFurtherSeeds() throws Exception {
     runWithDialect(FIRST + CASES_WITH_DIALECT, 40, Subject.DIALECT);
   }
@@ -97,12 +98,14 @@ final class GeneratedLogPropertyTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void replicasAreAlikeWithFurtherSeeds() throws Exception {
     runCases(FIRST + CASES, 480, Subject.ANY);
   }
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void feedsAreAlikeWithFurtherSeeds() throws Exception {
     runCases(FIRST + CASES_WITH_FEEDS, 30, Subject.FEEDS);
   }

@@ -87,6 +87,7 @@ final class KilledRebuildIT {
   }
 
   @Test
+  @Tag("release")
   void nodeThatIsKilledAnywhereInARebuildIsWholeInTheEnd() throws Exception {
     String node = follower();
     changeBehindTheBackOf(node);

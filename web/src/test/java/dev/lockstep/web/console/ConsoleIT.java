@@ -138,6 +138,7 @@ final class ConsoleIT {
   }
 
   @Test
+  @Tag("release")
   void dailyWorkWithTwoSchemasCanBeDoneInChromium() throws Exception {
     String chromium = findBrowser();
     try (LocalCluster node = LocalCluster.start(directory.resolve("open"), 1)) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("release")
 final class FailoverIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

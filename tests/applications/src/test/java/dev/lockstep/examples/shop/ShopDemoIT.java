@@ -25,6 +25,7 @@ final class ShopDemoIT {
   Path directory;
 
   @Test
+  @Tag("release")
   void noOrderIsLostWhenTheLeaderIsKilled() throws Exception {
     Path data = directory.resolve("data");
 

@@ -97,6 +97,7 @@ final class HistoryIT {
   }
 
   @Test
+  @Tag("release")
   void pausedAndKilledProcessesDoNotShow() throws Exception {
     try (ProcessCluster cluster =
         ProcessCluster.start(

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Six processes serve twelve databases. */
 @Tag("slow")
+@Tag("release")
 final class ManyDatabasesIT {
   @Test
   void noWriteIsLostOrDoubledWhileDatabaseMovesAndNodeIsKilled(@TempDir Path directory)

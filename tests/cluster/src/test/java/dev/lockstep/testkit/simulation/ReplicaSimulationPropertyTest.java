@@ -78,6 +78,7 @@ final class ReplicaSimulationPropertyTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void furtherSeedsApplyEachWriteOnceAndAlikeOnAllReplicas() throws Exception {
     runSeeds(FIRST_SEED + SEEDS, FURTHER_SEEDS);
   }

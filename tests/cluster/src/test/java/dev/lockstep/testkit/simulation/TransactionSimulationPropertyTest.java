@@ -69,6 +69,7 @@ final class TransactionSimulationPropertyTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void furtherSeedsKeepTheirIsolationLevels() throws Exception {
     checkWithRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
   }
@@ -93,6 +94,7 @@ final class TransactionSimulationPropertyTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void isolationLevelsHoldWithFurtherSeedsIfTheAnalysisFindsNoRanges() throws Exception {
     checkWithoutRanges(FIRST_SEED + SEEDS, FURTHER_SEEDS);
   }

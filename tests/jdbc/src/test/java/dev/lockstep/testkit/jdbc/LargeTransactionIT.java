@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many single inserts that return their keys, as a mapper sends them. */
 @Tag("slow")
+@Tag("release")
 final class LargeTransactionIT {
   @RegisterExtension static final LockstepExtension CLUSTER = LockstepExtension.threeNodes();
 

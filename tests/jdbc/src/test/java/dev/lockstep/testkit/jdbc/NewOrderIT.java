@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * eight clients on one warehouse. {@code -Dlockstep.neworders=N} has each client place more orders.
  */
 @Tag("slow")
+@Tag("release")
 final class NewOrderIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CLIENTS = 8;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the examples of the function table in nine places, on PostgreSQL and in the standard mode.
  */
 @Tag("slow")
+@Tag("release")
 final class FunctionComparisonIT {
   /** The examples' columns, and a column of each type for an example's value. */
   private static final String COLUMNS =

@@ -25,6 +25,7 @@ final class NameResolutionTest {
 
   @Test
   @Tag("slow")
+  @Tag("release")
   void brokenStatementIsResolvedOrRefused(@TempDir Path directory) throws Exception {
     try (SqliteWriter writer = SqliteWriter.open(directory.resolve("schemas"))) {
       SqlMode.markStandard(writer.connection());

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * worker's log is {@code target/worker.log}.
  */
 @Tag("slow")
+@Tag("release")
 final class KafkaExactlyOnceIT {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final ObjectMapper JSON = new ObjectMapper();
