@@ -133,6 +133,7 @@ final class ReleasedFilesIT {
   }
 
   @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @MethodSource("withAllObjects")
   void everyTableAndColumnCanBeRenamedAndGetItsNameBack(ReleasedFile file) throws Exception {
