@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestTransaction;
@@ -17,6 +18,7 @@ import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionMode;
 import dev.lockstep.server.transaction.state.TransactionOptions;
 import dev.lockstep.server.transaction.state.TransactionView;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -305,6 +307,31 @@ final class LongWorkTest extends TransactionFixture {
     assertThat(holds.held).isTrue();
     holds.poll.run();
     assertThat(holds.held).isFalse();
+  }
+
+  /** Without a hold, the write would be in the log, and all reads would wait for it. */
+  @Test
+  void slowStepAfterAPauseLetsAWaitingWriteThroughAndHoldsTheLogAgain() throws Exception {
+    Holds holds = new Holds();
+    cluster.registry().useHolds(holds);
+    TestTransaction transaction = cluster.begin(alice);
+    holds.waitedFor = false;
+    stepUntilHeld(transaction, holds);
+    cluster.pass(3_600_000);
+    holds.poll.run();
+    assertThat(holds.held).isFalse();
+
+    Future<CommandResult> step =
+        worker.submit(() -> transaction.step("UPDATE t SET v = " + ENDLESS + " WHERE id = 1"));
+    while (!step.isDone() && !cluster.leader.replica.access().lock().isRunningFor(1)) {
+      Thread.yield();
+    }
+    holds.unlessHeld(() -> cluster.execute(bob, "INSERT INTO t(v) VALUES (1)"));
+
+    await().atMost(Duration.ofMinutes(2)).until(() -> holds.held || step.isDone());
+    assertThat(step).isNotDone();
+    transaction.rollback();
+    assertThatThrownBy(step::get).hasCauseInstanceOf(TransactionLostException.class);
   }
 
   @Test

@@ -94,10 +94,6 @@ public final class BlockingBudget {
     interruptions = INTERRUPTIONS_MAX;
   }
 
-  public void allowInterruptions() {
-    interruptions = 0;
-  }
-
   public void interrupted() {
     interruptions = Math.min(interruptions + 1, INTERRUPTIONS_MAX);
   }

@@ -67,6 +67,9 @@ public final class LongWork implements WriterLock.Interruptible {
    */
   private LogHold lastHold;
 
+  /** Whether the current attempt at a step has asked for a hold, with or without success. */
+  private volatile boolean hasAskedForHold;
+
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
@@ -162,9 +165,18 @@ public final class LongWork implements WriterLock.Interruptible {
     return mayHang;
   }
 
+  /**
+   * A step that has begun without a hold is interrupted so that it takes one, even if the
+   * transaction has been interrupted often. It would otherwise keep an entry of the log from being
+   * applied, and all reads wait for that.
+   */
   @Override
   public boolean isOver(long allNanos, long nanos) {
-    return budget.isOver(allNanos, nanos);
+    return budget.isOver(allNanos, nanos)
+        || (hold == null
+            && !hasAskedForHold
+            && budget.isStarved()
+            && allNanos >= BlockingBudget.SHORT_NANOS);
   }
 
   @Override
@@ -180,6 +192,7 @@ public final class LongWork implements WriterLock.Interruptible {
     synchronized (this) {
       long now = context.nanoTime.getAsLong();
       working = true;
+      hasAskedForHold = false;
       pauseNanos = rested ? now - idleSinceNanos : 0;
       polledNanos = hold == null ? now : polledNanos;
     }
@@ -243,6 +256,7 @@ public final class LongWork implements WriterLock.Interruptible {
   void interrupted() throws TransactionLostException {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
+    hasAskedForHold = false;
     if (hasNamedLock()) {
       // The statement may be part of a migration.
       budget.allow(BlockingBudget.LONGEST_MILLIS);
@@ -286,6 +300,7 @@ public final class LongWork implements WriterLock.Interruptible {
    *     one
    */
   boolean holdLog(List<StatementCommand> statements) {
+    hasAskedForHold = true;
     LogHold.Source source = context.holds;
     if (!isInForce(hold)) {
       releaseLog();
@@ -459,10 +474,6 @@ public final class LongWork implements WriterLock.Interruptible {
     }
     if (ended != null) {
       ended.close();
-      if (isMigration) {
-        // A step without a hold would be undone anyway. An interruption makes it take a new one.
-        budget.allowInterruptions();
-      }
     }
   }
 }

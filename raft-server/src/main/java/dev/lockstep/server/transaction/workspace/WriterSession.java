@@ -276,10 +276,8 @@ public final class WriterSession {
     longWork.begin(statements);
     long began = System.nanoTime();
     try {
-      boolean triedHold = false;
       while (true) {
-        if (!triedHold && longWork.deservesHold(progress.workNanos(), holdsAllSteps())) {
-          triedHold = true;
+        if (longWork.deservesHold(progress.workNanos(), holdsAllSteps())) {
           holdLog(statements);
         }
         try {
@@ -292,7 +290,6 @@ public final class WriterSession {
           longWork.interrupted();
           hasPriority = true;
           locks.lockWriter(true);
-          triedHold = false;
         }
       }
     } finally {
