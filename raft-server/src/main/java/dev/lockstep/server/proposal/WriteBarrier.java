@@ -63,6 +63,7 @@ public final class WriteBarrier implements LogHold.Source {
   private final Supplier<Set<SessionId>> lockHolders;
   private final Function<SessionId, byte[]> renewal;
   private final Semaphore free = new Semaphore(1);
+  private volatile Hold latest;
 
   /**
    * Creates a barrier that does not block any writes yet.
@@ -85,13 +86,25 @@ public final class WriteBarrier implements LogHold.Source {
     ReplicatedLog.Hold kept = null;
     try {
       kept = log.hold(reason);
-      return new Hold(kept);
+      latest = new Hold(kept);
+      return latest;
     } catch (RuntimeException | Error e) {
       if (kept != null) {
         kept.close();
       }
       free.release();
       throw e;
+    }
+  }
+
+  /**
+   * Waits until a hold that is closed has also been lifted. Until then there can be no other, and a
+   * slow step without one would keep the log from being applied.
+   */
+  public void awaitLifted(BooleanSupplier wanted) {
+    Hold last = latest;
+    if (last != null && last.isClosed()) {
+      last.await(last.lifted, wanted);
     }
   }
 
@@ -145,6 +158,7 @@ public final class WriteBarrier implements LogHold.Source {
     private final long begun = System.nanoTime();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
+    private final CompletableFuture<Void> lifted = new CompletableFuture<>();
     private volatile Future<?> watch;
 
     /**
@@ -338,6 +352,7 @@ public final class WriteBarrier implements LogHold.Source {
         kept.close();
       } finally {
         free.release();
+        lifted.complete(null);
       }
     }
 

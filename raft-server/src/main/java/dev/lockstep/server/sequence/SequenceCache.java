@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -138,6 +140,11 @@ public final class SequenceCache {
     term = inTerm;
     ranges.forEach(range -> left.put(range.sequence(), range));
     enter(State.FILLED);
+  }
+
+  /** Removes the values of some sequences, and returns those that are unused. */
+  synchronized List<NumberRange> remove(Set<String> sequences) {
+    return sequences.stream().map(left::remove).filter(Objects::nonNull).toList();
   }
 
   /**

@@ -53,6 +53,7 @@ public final class SequenceCachingBarrier implements LogHold.Source {
 
   @Override
   public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable poll) {
+    holds.awaitLifted(wanted);
     if (!stock.expect()) {
       return null;
     }
@@ -133,12 +134,12 @@ public final class SequenceCachingBarrier implements LogHold.Source {
      * The names of the sequences that were advanced to reserve values for the cache, and whose
      * unused values have not been returned yet. Only the long transaction's thread uses this field.
      */
-    private Set<String> moved = Set.of();
+    private final Set<String> moved = new HashSet<>();
 
     Stocked(WriteBarrier.Hold hold, long term) {
       this.hold = hold;
       this.term = term;
-      hold.endWith(this::giveBack);
+      hold.endWith(this::closeStock);
     }
 
     @Override
@@ -152,7 +153,7 @@ public final class SequenceCachingBarrier implements LogHold.Source {
             .filter(sequence -> !used.contains(sequence))
             .forEach(sequence -> counts.put(sequence, stock.countFor(sequence)));
         if (!counts.isEmpty()) {
-          moved = counts.keySet();
+          moved.addAll(counts.keySet());
           CompletableFuture<List<NumberRange>> taken = hold.passing(() -> draws.take(term, counts));
           // Keep waiting a while for the reserved sequence values even if the request is cancelled.
           // Values that are never received cannot be given back, and would leave gaps in their
@@ -183,21 +184,32 @@ public final class SequenceCachingBarrier implements LogHold.Source {
 
     @Override
     public void expect(List<StatementCommand> statements, BooleanSupplier wanted) {
-      if (!usedBy(statements, moved).isEmpty()) {
-        CompletableFuture<?> outcome = hold.passing(this::giveBack);
+      Set<String> used = Set.copyOf(usedBy(statements, moved));
+      if (!used.isEmpty()) {
+        CompletableFuture<?> outcome =
+            hold.passing(() -> giveBack(hasStock ? stock.remove(used) : List.of()));
         Blocking.run(() -> hold.await(outcome, wanted));
-        moved = outcome.isDone() ? Set.of() : moved;
+        if (outcome.isDone()) {
+          moved.removeAll(used);
+        }
+      }
+    }
+
+    /** Closes the sequence cache, and gives back what is left in it. Idempotent. */
+    private void closeStock() {
+      if (hasStock) {
+        hasStock = false;
+        var _ = giveBack(stock.close());
       }
     }
 
     /**
-     * Closes the sequence cache and returns its unused values to their sequences. Idempotent. The
-     * caller must be synchronized on {@code hold}, and must be the one thread whose writes the
-     * barrier lets through.
+     * Returns unused values to their sequences. The caller must be synchronized on {@code hold},
+     * and must be the one thread whose writes the barrier lets through.
+     *
+     * @return what completes when these and all earlier values are back
      */
-    private CompletableFuture<?> giveBack() {
-      List<NumberRange> unused = hasStock ? stock.close() : List.of();
-      hasStock = false;
+    private CompletableFuture<?> giveBack(List<NumberRange> unused) {
       if (!unused.isEmpty()) {
         givenBack = draws.giveBack(term, unused);
       }

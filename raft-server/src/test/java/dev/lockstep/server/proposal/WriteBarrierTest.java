@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,22 @@ final class WriteBarrierTest {
 
     awaitTimer();
     assertThat(engine.taken).containsExactly(RENEWAL, WRITE);
+  }
+
+  @Test
+  void nextHoldIsPossibleOnceAClosedOneIsLifted() {
+    LogHold hold = hold(Integer.MAX_VALUE);
+    Semaphore busyTimer = new Semaphore(0);
+    timer.execute(busyTimer::acquireUninterruptibly);
+    hold.close();
+    assertThat(hold(Integer.MAX_VALUE)).isNull();
+
+    holds.awaitLifted(() -> {
+      busyTimer.release();
+      return true;
+    });
+
+    assertThat(hold(Integer.MAX_VALUE)).isNotNull();
   }
 
   /** As on a full disk. */

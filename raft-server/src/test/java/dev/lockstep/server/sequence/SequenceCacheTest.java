@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.protocol.NumberRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,20 @@ final class SequenceCacheTest {
 
     assertThat(answers).containsExactly(LOG);
     assertThat(stock.expect()).isTrue();
+  }
+
+  @Test
+  void numbersOfOneSequenceAreRemovedAndTheOthersStay() {
+    stock.expect();
+    stock.fill(1, List.of(new NumberRange("s", 10, 5, 2), new NumberRange("other", 1, 1, 2)));
+
+    assertThat(stock.remove(Set.of("s", "unknown")))
+        .containsExactly(new NumberRange("s", 10, 5, 2));
+    ask("s", 1);
+    ask("other", 1);
+
+    assertThat(answers).containsExactly(LOG, 1L);
+    assertThat(stock.close()).containsExactly(new NumberRange("other", 2, 1, 1));
   }
 
   @Test

@@ -207,14 +207,18 @@ final class SequencesIT {
 
     @Override
     public void close() throws SQLException {
-      await()
-          .atMost(PATIENCE)
-          .until(() -> {
-            statement.cancel();
-            return running.isDone();
-          });
+      cancel(statement, running);
       statement.close();
     }
+  }
+
+  private static void cancel(Statement statement, Future<?> running) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          statement.cancel();
+          return running.isDone();
+        });
   }
 
   private static List<Long> from(long start, int count) {
@@ -340,6 +344,45 @@ final class SequencesIT {
     first.commit();
 
     assertThat(numbers(autocommit, NEXT)).containsExactly(500L);
+  }
+
+  /** The log is held from the first statement on, and the second needs its numbers back. */
+  @Test
+  void otherSequencesStillGiveNumbersAfterAWorkingTransactionHasReadOne() throws Exception {
+    String other = "SELECT nextval('other')";
+    execute(autocommit, "CREATE SEQUENCE IF NOT EXISTS other");
+    List<Long> seen = new ArrayList<>();
+    CountDownLatch hasRead = new CountDownLatch(1);
+
+    try (Statement statement = first.createStatement()) {
+      statement.setQueryTimeout((int) PATIENCE.toSeconds());
+      FutureTask<Boolean> running =
+          new FutureTask<>(() -> {
+            // A hold outlasts a pause that is not much longer than the client's last one.
+            statement.execute("DELETE FROM item");
+            Thread.sleep(100);
+            statement.execute(COUNTING.formatted("WHERE i < 1000000", 1));
+            Thread.sleep(100);
+            assertThat(numbers(first, "SELECT next_val FROM numbers")).containsExactly(10L);
+            hasRead.countDown();
+            return statement.execute(ENDLESS);
+          });
+      new Thread(running).start();
+      while (!hasRead.await(20, TimeUnit.MILLISECONDS) && !running.isDone()) {
+        seen.addAll(numbers(autocommit, other));
+      }
+      for (int i = 0; i < 10; i++) {
+        Thread.sleep(20);
+        seen.addAll(numbers(autocommit, other));
+      }
+      assertThat(running).isNotDone();
+      cancel(statement, running);
+    }
+    first.commit();
+
+    seen.addAll(numbers(autocommit, other));
+    assertThat(seen).isEqualTo(from(seen.getFirst(), seen.size()));
+    assertThat(numbers(autocommit, NEXT)).containsExactly(10L);
   }
 
   @Test
