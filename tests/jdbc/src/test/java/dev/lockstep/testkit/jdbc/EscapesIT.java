@@ -147,7 +147,7 @@ final class EscapesIT {
           "{fn convert('2026-01-31 10:20:30', SQL_DATE)} | 2026-01-31",
           "{fn convert('2026-01-31 10:20:30', SQL_TIME)} | 10:20:30",
           "{fn convert('2026-01-31', SQL_TIMESTAMP)} | 2026-01-31 00:00:00",
-          "{fn current_date()} = date('now') | t | 1",
+          "{fn current_date()} = date('now', 'localtime') | t | 1",
           "{fn curdate()} = {fn current_date} | t | 1",
           "{fn curtime()} = {fn current_time()} | t | 1",
           "{fn now()} = {fn current_timestamp()} | t | 1",
