@@ -48,7 +48,7 @@ final class UnrelatedDefinitionsIT {
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     // An election that nobody has asked for would cost the tests their row locks.
-    cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(3_000));
+    cluster = LocalCluster.start(directory, 3, config -> config.withElectionTimeoutMillis(10_000));
     cluster.awaitLeader(TIMEOUT);
   }
 
