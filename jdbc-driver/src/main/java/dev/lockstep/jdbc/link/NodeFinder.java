@@ -46,6 +46,9 @@ public final class NodeFinder {
   /** Why a node does not serve yet, unless a node has welcomed this client since; or null. */
   private volatile HandshakeRefusedException notServing;
 
+  /** Whether any node has answered a greeting, if only with a refusal. */
+  private volatile boolean wasAnswered;
+
   /** Why this client was last sent on or has passed a node over, in parentheses; or empty. */
   private volatile String redirection = "";
 
@@ -186,7 +189,7 @@ public final class NodeFinder {
           failures.keySet().containsAll(cluster.allNodes())
               && failures.values().stream().anyMatch(NodeFinder::isNotServing);
       if (!patient && failures.keySet().containsAll(candidates) && !mustWait) {
-        return openAny(allNodesAfter(failures), deadline, false);
+        return openAny(allNodesAfter(failures, deadline), deadline, false);
       }
       return link;
     }
@@ -246,6 +249,9 @@ public final class NodeFinder {
     } catch (IOException e) {
       DriverLog.fine("cannot connect to " + address, e);
       cluster.notGreeted(address);
+      if (e instanceof HandshakeRefusedException) {
+        wasAnswered = true;
+      }
       if (e instanceof HandshakeRefusedException refused
           && refused.failure().sqlState().equals(DriverSqlState.TOO_MANY_CONNECTIONS.code())) {
         full = refused;
@@ -261,6 +267,7 @@ public final class NodeFinder {
       }
       throw e;
     }
+    wasAnswered = true;
     try {
       cluster.greeted(address, link.welcome());
     } catch (IOException e) {
@@ -402,7 +409,7 @@ public final class NodeFinder {
         throwIfUnknown(round);
       }
       if (!patient && allFailed && !mayPass(failures.values())) {
-        return searchLeader(allNodesAfter(failures), deadline, false);
+        return searchLeader(allNodesAfter(failures, deadline), deadline, false);
       }
     }
     return link;
@@ -414,13 +421,25 @@ public final class NodeFinder {
    *
    * @throws SQLException if every known node has failed
    */
-  private List<NodeAddress> allNodesAfter(Map<NodeAddress, IOException> failures)
+  private List<NodeAddress> allNodesAfter(Map<NodeAddress, IOException> failures, long deadline)
       throws SQLException {
     List<NodeAddress> all = cluster.allNodes();
     if (failures.keySet().containsAll(all)) {
-      throw notEstablished(failures.values());
+      throw allFailed(failures.values(), deadline);
     }
     return all;
+  }
+
+  /**
+   * Returns the exception for a round in which every node has failed. If the deadline has cut that
+   * round short, an earlier answer says more.
+   */
+  SQLException allFailed(Collection<IOException> failures, long deadline) {
+    // The timeout of an attempt is rounded down to milliseconds.
+    boolean isCutShort =
+        deadline - System.nanoTime() < TimeUnit.MILLISECONDS.toNanos(1)
+            && failures.stream().noneMatch(HandshakeRefusedException.class::isInstance);
+    return isCutShort && wasAnswered ? noneFound() : notEstablished(failures);
   }
 
   /**

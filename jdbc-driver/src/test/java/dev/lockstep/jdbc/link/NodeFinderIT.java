@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.jdbc.fake.FakeCluster;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +41,24 @@ final class NodeFinderIT {
       link.close();
 
       assertThat(link.address()).isEqualTo(leader);
+    }
+  }
+
+  @Test
+  void roundThatTheDeadlineCutsShortDoesNotHideAnEarlierRefusal() throws Exception {
+    try (FakeCluster nodes = new FakeCluster(1)) {
+      nodes.greetWith(0, new Failure(FailureKind.UNAVAILABLE, "57P03", "not open"));
+      List<NodeAddress> seeds = List.of(new NodeAddress("127.0.0.1", nodes.node(0).port()));
+      NodeFinder finder = new NodeFinder(new Cluster(seeds), options(seeds));
+      List<IOException> silence = List.of(new IOException("no answer"));
+      long past = System.nanoTime();
+      long future = past + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+      assertThat(finder.allFailed(silence, past).getMessage()).contains("no answer");
+
+      assertThat(finder.openAny(future, false)).isEmpty();
+
+      assertThat(finder.allFailed(silence, past).getSQLState()).isEqualTo("57P03");
+      assertThat(finder.allFailed(silence, future).getMessage()).contains("no answer");
     }
   }
 
