@@ -35,7 +35,9 @@ final class StepwiseCallsIT {
       DROP TABLE IF EXISTS counter, ticket, made;
       CREATE TABLE counter (id int PRIMARY KEY, n int);
       CREATE TABLE ticket (id serial PRIMARY KEY, n int);
-      CREATE SEQUENCE IF NOT EXISTS stamps;
+      -- A leader that dies in one test may leave a gap in the sequence.
+      DROP SEQUENCE IF EXISTS stamps;
+      CREATE SEQUENCE stamps;
       INSERT INTO counter VALUES (1, 0);
       CREATE OR REPLACE FUNCTION take() RETURNS int LANGUAGE plpgsql AS $$ DECLARE v int; BEGIN
         EXECUTE 'SELECT n + 1 FROM counter WHERE id = 1' INTO v;
