@@ -196,6 +196,8 @@ class PeerServerTest {
     }
 
     for (Caller caller : callers) {
+      // Linux may drop a half-open connection without a reset. Only a caller that sends gets one.
+      caller.beginGreeting();
       caller.awaitHangUp();
       caller.close();
     }
@@ -220,6 +222,14 @@ class PeerServerTest {
     String greet(PeerGreeting greeting) throws IOException {
       send(greeting.encode(ByteBufAllocator.DEFAULT));
       return PeerGreeting.Reply.decode(frame()).first();
+    }
+
+    void beginGreeting() {
+      try {
+        socket.getOutputStream().write(0);
+      } catch (IOException e) {
+        // The server was faster to hang up.
+      }
     }
 
     void send(int number, Message request) throws IOException {
