@@ -9,6 +9,7 @@ import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.FoldedStatement;
+import dev.lockstep.sql.syntax.ViewOptions;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
@@ -112,6 +113,7 @@ final class ViewsAndRoutines {
     int open = tree.head().name().span().endToken(words.tokens());
     String rest =
         (tree.columns().isEmpty() ? "" : " " + words.text(open, words.close(open) + 1))
+            + ViewOptions.ofStored(view.stored()).clause()
             + " AS "
             + query;
     String sql = "CREATE VIEW " + view.quotedName() + text.respelled(rest);

@@ -9,6 +9,7 @@ import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.ViewOptions;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlTokens;
@@ -49,10 +50,11 @@ final class ViewWriter extends TargetSql {
           create.columns().stream()
               .map(ImportSql::quoted)
               .collect(Collectors.joining(", ", " (", ")"));
-      return "CREATE VIEW %s%s AS %s"
+      return "CREATE VIEW %s%s%s AS %s"
           .formatted(
               ImportSql.quoted(targetName),
               create.columns().isEmpty() ? "" : columns,
+              new ViewOptions(create.options()).clause(),
               text.current(create.query().span()));
     } catch (StatementException e) {
       throw new NotImportable(e.error().message());

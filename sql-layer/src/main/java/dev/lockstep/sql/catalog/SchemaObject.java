@@ -4,6 +4,7 @@ import dev.lockstep.sql.runtime.stored.ObjectNumbers;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.ViewOptions;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.QualifiedName;
@@ -123,6 +124,11 @@ public interface SchemaObject {
   /** Returns the user's CREATE statement, or else the stored one. */
   default String definition() {
     return writtenText() == null ? stored().sql() : writtenText();
+  }
+
+  /** Returns what a view has in {@code WITH (…)}. Other objects have no options. */
+  default ViewOptions viewOptions() {
+    return ViewOptions.ofStored(stored().sql());
   }
 
   /** Returns the text of COMMENT ON, or null. */

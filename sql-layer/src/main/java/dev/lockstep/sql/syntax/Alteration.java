@@ -24,6 +24,7 @@ public sealed interface Alteration {
     ADD_IDENTITY,
     DROP_IDENTITY,
     RESTART_IDENTITY,
+    SET_VIEW_OPTIONS,
     ATTACH_PARTITION,
     SET_OWNER
   }
@@ -181,6 +182,14 @@ public sealed interface Alteration {
     @Override
     public Tag tag() {
       return Tag.RESTART_IDENTITY;
+    }
+  }
+
+  /** {@code SET (…)} or {@code RESET (…)} of a view. */
+  record SetViewOptions(List<ViewOption> options) implements Alteration {
+    @Override
+    public Tag tag() {
+      return Tag.SET_VIEW_OPTIONS;
     }
   }
 

@@ -71,7 +71,8 @@ public sealed interface Definition extends StatementTree {
   }
 
   /** CREATE VIEW. */
-  record CreateView(Head head, List<String> columns, QueryTree query) implements Definition {
+  record CreateView(Head head, List<String> columns, List<ViewOption> options, QueryTree query)
+      implements Definition {
     @Override
     public Tag tag() {
       return Tag.CREATE_VIEW;

@@ -43,6 +43,8 @@ final class DefinitionParser {
       return drop();
     } else if (tokens.acceptExtended("COMMENT", "ON")) {
       return comment();
+    } else if (tables.atChangedViewOptions()) {
+      return tables.changedViewOptions();
     } else if (tokens.hints.atAlteredRelation()) {
       return alterWithHintsOnly();
     } else if (tokens.acceptExtended("ALTER", "SEQUENCE")) {
@@ -152,8 +154,10 @@ final class DefinitionParser {
 
   private Definition view(Head head) throws StatementException {
     List<String> columns = tokens.names();
+    List<ViewOption> options =
+        tokens.acceptExtended("WITH") ? ViewOptions.parse(tokens, false) : List.of();
     tokens.expect("AS");
-    return new Definition.CreateView(head, columns, queries.query());
+    return new Definition.CreateView(head, columns, options, queries.query());
   }
 
   private Definition materializedView() throws StatementException {

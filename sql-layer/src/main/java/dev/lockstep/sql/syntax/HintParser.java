@@ -170,8 +170,7 @@ final class HintParser {
     int name = tokens.peek(2).equals("IF") ? 4 : 2;
     int action = name + (tokens.peek(name + 1).equals(".") ? 3 : 1);
     return switch (tokens.peek(1)) {
-      // The options of a view, such as security_invoker, are no hints.
-      case "VIEW" -> Set.of("OWNER", "RESET").contains(tokens.peek(action));
+      case "VIEW" -> tokens.peek(action).equals("OWNER");
       case "INDEX", "SEQUENCE" ->
           Set.of("OWNER", "SET", "RESET", "ALTER").contains(tokens.peek(action));
       default -> false;
@@ -180,7 +179,7 @@ final class HintParser {
 
   /** Parses an action of ALTER if it is a hint, and otherwise consumes nothing. */
   boolean action() {
-    if (!isEnabled) {
+    if (!isEnabled || ViewOptions.areChangedAt(tokens)) {
       return false;
     }
     int position = tokens.position();

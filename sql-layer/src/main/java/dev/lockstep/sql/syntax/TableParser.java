@@ -103,6 +103,37 @@ final class TableParser {
         && tokens.peek(action + 1).equals("TO");
   }
 
+  /** Whether ALTER VIEW with {@code SET (…)} or {@code RESET (…)} follows. */
+  boolean atChangedViewOptions() {
+    int name = tokens.peek(2).equals("IF") ? 4 : 2;
+    int action = name + (tokens.peek(name + 1).equals(".") ? 3 : 1);
+    return tokens.isExtended()
+        && tokens.at("ALTER", "VIEW")
+        && (tokens.peek(action).equals("SET") || tokens.peek(action).equals("RESET"))
+        && tokens.peek(action + 1).equals("(");
+  }
+
+  /** Parses that statement. Unlike those of a table, the options of a view are no hints. */
+  Definition.AlterTable changedViewOptions() throws StatementException {
+    tokens.expect("ALTER", "VIEW");
+    boolean ifExists = tokens.accept("IF", "EXISTS");
+    ObjectName name = tokens.objectName(tokens::anyName);
+    List<Alteration> actions = new ArrayList<>();
+    List<Span> spans = new ArrayList<>();
+    do {
+      int start = tokens.start();
+      actions.add(viewOptions());
+      spans.add(tokens.since(start));
+    } while (tokens.accept(","));
+    return new Definition.AlterTable(ifExists, name, actions, spans);
+  }
+
+  private Alteration viewOptions() throws StatementException {
+    boolean resets = tokens.accept("RESET");
+    tokens.require(resets || tokens.accept("SET"));
+    return new Alteration.SetViewOptions(ViewOptions.parse(tokens, resets));
+  }
+
   /** Parses what follows ALTER TABLE. */
   Definition.AlterTable alter() throws StatementException {
     boolean ifExists = tokens.acceptExtended("IF", "EXISTS");
@@ -123,7 +154,9 @@ final class TableParser {
   }
 
   private Alteration action() throws StatementException {
-    if (tokens.acceptExtended("ATTACH", "PARTITION")) {
+    if (tokens.isExtended() && ViewOptions.areChangedAt(tokens)) {
+      return viewOptions();
+    } else if (tokens.acceptExtended("ATTACH", "PARTITION")) {
       return new Alteration.AttachPartition(tokens.objectName(), clauses.partitionBound());
     } else if (tokens.acceptExtended("OWNER", "TO")) {
       return new Alteration.SetOwner(tokens.name());

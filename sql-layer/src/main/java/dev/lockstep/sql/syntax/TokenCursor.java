@@ -147,6 +147,11 @@ final class TokenCursor {
     return position + ahead < keywords.length ? keywords[position + ahead] : "";
   }
 
+  /** Returns a token without quotes and in lower case, or an empty string after the end. */
+  String nameAt(int ahead) {
+    return type(ahead) == null ? "" : SqlNames.lower(tokens.get(position + ahead).unquoted(sql));
+  }
+
   /** Returns the next token's type; null at the end. */
   SqlToken.Type type() {
     return type(0);

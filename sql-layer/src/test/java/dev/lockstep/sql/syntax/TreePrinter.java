@@ -339,7 +339,19 @@ final class TreePrinter {
         n -> join(create("VIRTUAL TABLE", n.head()), "USING", name(n.module()), n.arguments()));
     add(
         Definition.CreateView.class,
-        n -> join(create("VIEW", n.head()), names("(%s)", n.columns()), "AS", n.query()));
+        n ->
+            join(
+                create("VIEW", n.head()),
+                names("(%s)", n.columns()),
+                new ViewOptions(n.options()).clause().strip(),
+                "AS",
+                n.query()));
+    add(
+        Alteration.SetViewOptions.class,
+        n ->
+            n.options().get(0).value() == null
+                ? names("RESET (%s)", n.options().stream().map(ViewOption::name).toList())
+                : new ViewOptions(n.options()).clause().replace(" WITH", "SET"));
     add(
         Definition.CreateMaterializedView.class,
         n ->

@@ -70,7 +70,8 @@ final class ClassViews {
         .number("relchecks", each -> checks.getOrDefault(each.table(), 0L).intValue())
         .bool("relispopulated", each -> each.table() == null || each.table().isPopulated())
         .text("relreplident", each -> Set.of("r", "m").contains(each.kind()) ? "d" : "n")
-        .nulls("TEXT[]", "relacl", "reloptions")
+        .nulls("TEXT[]", "relacl")
+        .array("reloptions", "TEXT", each -> each.table() == null ? null : each.table().options())
         .nulls("TEXT", "relpartbound");
   }
 

@@ -13,6 +13,7 @@ import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.TreeWalker;
+import dev.lockstep.sql.syntax.ViewOption;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SourceText;
 import dev.lockstep.sql.syntax.text.Span;
@@ -110,6 +111,12 @@ final class DescribedTable {
 
   boolean isView() {
     return written.tree() instanceof Definition.CreateView;
+  }
+
+  /** Returns the options of a view, or null if there are none. */
+  List<String> options() {
+    List<ViewOption> options = object.viewOptions().all();
+    return options.isEmpty() ? null : options.stream().map(ViewOption::text).toList();
   }
 
   boolean isMaterialized() {

@@ -16,6 +16,7 @@ import dev.lockstep.sql.syntax.Alteration;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.ViewOptions;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -206,12 +207,19 @@ public final class WrittenSchema {
         && key("table", alter.name().name()).equals(key(object.type(), object.name()));
   }
 
-  /** Follows a new comment after an object's name. Returns null after any other change. */
+  /**
+   * Follows a new comment after an object's name, or new options of a view. Returns null after any
+   * other change.
+   */
   private static String withNewHead(String text, StoredDefinition old, StoredDefinition now) {
-    return SqlTexts.areAlike(old.sql(), now.sql())
-        ? CreateText.of(now.sql(), Dialect.SQLITE)
-            .withBody(CreateText.of(text, Dialect.EXTENDED).body())
-        : null;
+    if (!SqlTexts.areAlike(old.sql(), now.sql())) {
+      return null;
+    }
+    String renewed =
+        CreateText.of(now.sql(), Dialect.SQLITE)
+            .withBody(CreateText.of(text, Dialect.EXTENDED).body());
+    ViewOptions options = ViewOptions.ofStored(now.sql());
+    return options.equals(ViewOptions.ofStored(old.sql())) ? renewed : options.writtenIn(renewed);
   }
 
   /** Returns no objects if the added statements fail. Running them will report the error. */

@@ -91,6 +91,7 @@ final class TableAlterations {
       case RESTART_IDENTITY -> numbering.restart(table, (Alteration.RestartIdentity) action);
       case SET_NULLABLE,
           REDEFINE,
+          SET_VIEW_OPTIONS,
           VALIDATE_CONSTRAINT,
           UNPARSED_DEFAULT,
           ATTACH_PARTITION,

@@ -69,6 +69,10 @@ public final class AlterationPlanner {
       case SET_TYPE -> setType((Alteration.SetType) action, expressions);
       case SET_DEFAULT -> setDefault((Alteration.SetDefault) action);
       case REDEFINE -> redefine((Alteration.Redefine) action);
+      case SET_VIEW_OPTIONS ->
+          new Plan.Script(
+              ChangedViewOptions.altered(
+                  table, ((Alteration.SetViewOptions) action).options(), catalog));
       case RENAME_COLUMN -> unchanged;
       // What the handlers have not replaced and nobody has refused by name, SQLite refuses.
       case ADD_KEY_USING_INDEX,

@@ -102,6 +102,9 @@ public final class DefinitionPlanner {
   private String simplified(SourceText text, StatementTree tree)
       throws InvalidStatementException, SQLException {
     String sql = text.sql();
+    if (tree instanceof Definition.CreateView view && !view.options().isEmpty()) {
+      return ChangedViewOptions.created(sql, view.options());
+    }
     String simpler = AlterConditions.decided(text, tree, catalog);
     if (simpler.equals(sql)) {
       simpler = NextValues.withCalls(sql, tree);
