@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.nio.file.Path;
@@ -127,11 +129,8 @@ final class BuiltInTablesTest {
 
     assertThat(grant.sql()).contains("Ärzte");
     assertThat(refusal("GRANT SELECT ON ärzte TO public")).isEqualTo("42P01");
-    assertThat(
-            analyzer
-                .required(analyzer.analyze("SELECT * FROM \"ÄRZTE\"").statements().get(0))
-                .tables())
-        .containsOnlyKeys("Ärzte");
+    assertThat(analyzer.required(analyzer.analyze("SELECT * FROM \"ÄRZTE\"").statements().get(0)))
+        .isEqualTo(RequiredRights.toUse("Ärzte", Privilege.SELECT.bit()));
   }
 
   @Test

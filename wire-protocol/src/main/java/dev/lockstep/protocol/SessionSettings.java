@@ -25,6 +25,9 @@ public final class SessionSettings {
   /** The setting with the schemas in which names are looked up. */
   public static final String SEARCH_PATH = "search_path";
 
+  /** The role that SET ROLE has chosen, or {@code none}. A node checks it with each request. */
+  public static final String ROLE = "role";
+
   /** The most settings that an application may change. */
   public static final int COUNT_MAX = 100;
 

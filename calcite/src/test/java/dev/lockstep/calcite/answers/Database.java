@@ -4,9 +4,12 @@ import dev.lockstep.sql.facts.rows.FlooredInsert;
 import dev.lockstep.sql.facts.rows.StatementRanges;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.inference.StatementTypes;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -20,6 +23,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -117,7 +121,15 @@ final class Database implements AutoCloseable {
 
   private void noteAccess(AnalyzedStatement statement) throws StatementException, SQLException {
     RequiredRights rights = analyzer.required(statement);
-    note("rights", new TreeMap<>(rights.tables()));
+    Map<String, Integer> tables = new TreeMap<>();
+    for (RequiredRights.Demand demand : rights.demands()) {
+      if (demand.actor().equals(Actor.CALLER)
+          && demand.need() instanceof Need.OnObject need
+          && Securable.kindOf(need.id()) != Securable.Kind.SCHEMA) {
+        tables.merge(need.id(), need.privileges(), (a, b) -> a | b);
+      }
+    }
+    note("rights", tables);
     List<Object[]> ones =
         Collections.singletonList(Collections.nCopies(statement.parameterCount(), 1L).toArray());
     StatementRanges ranges = analyzer.ranges(statement.sql());

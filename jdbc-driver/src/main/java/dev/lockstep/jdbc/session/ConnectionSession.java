@@ -123,7 +123,8 @@ public final class ConnectionSession {
   }
 
   void resetAll(boolean inTransaction) {
-    change(settings.rolledBackTo(defaults), inTransaction);
+    // As in PostgreSQL, the role stays.
+    change(settings.rolledBackTo(defaults).keeping(SessionSettings.ROLE, settings), inTransaction);
   }
 
   private void change(SettingScopes next, boolean inTransaction) {

@@ -87,7 +87,7 @@ final class SessionParser {
           : assignment(SessionSettings.TIME_ZONE, isLocal);
     }
     String name = name();
-    boolean assigns = accept("=") || accept("TO") || SessionStatement.ROLE.equals(name);
+    boolean assigns = accept("=") || accept("TO") || SessionSettings.ROLE.equals(name);
     return name != null && assigns ? assignment(name, isLocal) : null;
   }
 

@@ -36,6 +36,7 @@ final class SessionRunner {
   private static final Set<String> OWN =
       Set.of(
           SessionSettings.SEARCH_PATH,
+          SessionSettings.ROLE,
           SessionSettings.TIME_ZONE,
           SessionSettings.LOCK_TIMEOUT,
           STATEMENT_TIMEOUT);
@@ -60,7 +61,11 @@ final class SessionRunner {
 
   /** Returns the request with the session's settings, and within its statement timeout. */
   ExecutionRequest withSettings(ExecutionRequest request) {
-    SessionSettings settings = session.changed();
+    String trialRole = request.settings().get(SessionSettings.ROLE);
+    SessionSettings settings =
+        trialRole == null
+            ? session.changed()
+            : session.changed().with(SessionSettings.ROLE, trialRole);
     return request.with(settings).within(Timeouts.millis(settings.get(STATEMENT_TIMEOUT)));
   }
 
@@ -103,7 +108,6 @@ final class SessionRunner {
       boolean isNoTimeout = set.name().endsWith("_timeout") && Timeouts.millis(set.value()) == 0;
       return session.changed().get(set.name()) != null
           || SettingScopes.isCustom(set.name())
-          || (set.name().equals(SessionStatement.ROLE) && set.value() != null)
           || (isOwn(set.name()) && !isNoTimeout);
     }
     return statement != null;
@@ -219,10 +223,7 @@ final class SessionRunner {
         set.isEscaped()
             ? (String) query(request, new StatementCall("SELECT " + set.value()))[0]
             : set.value();
-    if (set.name().equals(SessionStatement.ROLE)) {
-      // A node refuses any role, and its error says why.
-      return isOwnRole(request, value) ? Execution.ofNothing(request) : transactions.send(request);
-    }
+    checkRole(request, set.name(), value);
     boolean isReset = value == null && session.changed().get(set.name()) != null;
     Execution execution =
         isOwn(set.name()) || isReset ? Execution.ofNothing(request) : transactions.send(request);
@@ -236,10 +237,15 @@ final class SessionRunner {
     return execution;
   }
 
-  private boolean isOwnRole(ExecutionRequest request, String role) throws SQLException {
-    return role == null
-        || role.equals("none")
-        || role.equals(query(request, new StatementCall("SELECT session_user"))[0]);
+  /** Lets a node say whether the session may take a role. Older nodes would ignore the setting. */
+  private void checkRole(ExecutionRequest request, String name, String role) throws SQLException {
+    if (!name.equals(SessionSettings.ROLE) || role == null || role.equals("none")) {
+      return;
+    }
+    ExecutionRequest asRole = request.with(SessionSettings.NONE.with(SessionSettings.ROLE, role));
+    if (!role.equals(query(asRole, new StatementCall("SELECT current_user"))[0])) {
+      throw DriverSqlState.NOT_SUPPORTED.exception("SET ROLE needs a newer version on the nodes");
+    }
   }
 
   /** Keeps a value, and returns it as SHOW gives it. */
@@ -316,6 +322,7 @@ final class SessionRunner {
     }
     String name = SqlText.folded(written);
     String value = (String) arguments[1];
+    checkRole(request, name, value);
     if (!isOwn(name)) {
       String literal = value == null ? "DEFAULT" : "'" + value.replace("'", "''") + "'";
       StatementCall set = new StatementCall("SET " + name + " TO " + literal);

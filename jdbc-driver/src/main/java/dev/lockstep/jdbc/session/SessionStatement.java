@@ -8,8 +8,6 @@ import java.util.List;
  * survive a failover. {@link SessionParser} reads these statements.
  */
 sealed interface SessionStatement {
-  /** The setting of SET ROLE, which can only keep its value. */
-  String ROLE = "role";
 
   /**
    * SET or RESET of one setting.

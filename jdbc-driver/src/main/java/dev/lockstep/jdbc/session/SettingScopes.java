@@ -25,6 +25,13 @@ record SettingScopes(SessionSettings ofSession, SessionSettings current) {
         isLocal ? ofSession : ofSession.with(name, kept), current.with(name, kept));
   }
 
+  /** Returns these settings with the values that one of them has in other scopes. */
+  SettingScopes keeping(String name, SettingScopes other) {
+    return new SettingScopes(
+        ofSession.with(name, other.ofSession.get(name)),
+        current.with(name, other.current.get(name)));
+  }
+
   SettingScopes committed() {
     return rolledBackTo(new SettingScopes(ofSession, ofSession));
   }

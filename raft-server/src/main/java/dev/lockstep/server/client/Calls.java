@@ -171,12 +171,7 @@ final class Calls {
                 database, shared.workers(), freshness, readers, statements, runner, reads),
             new EarlyReads(statements, reads),
             steps,
-            new StepwiseCalls(
-                steps,
-                new StepRequests(
-                    database, shared.system(), freshness, writes, permissions.asDefiner(), traits),
-                permissions,
-                traits),
+            new StepwiseCalls(steps, traits),
             new CommitRequests(database, freshness, writes.proposals(), shared.workers()),
             spooled,
             permissions,

@@ -4,10 +4,10 @@ import dev.lockstep.protocol.ClientMessage.Hello;
 import dev.lockstep.protocol.ServerPush.FeedMoved;
 import dev.lockstep.server.apply.FeedProgress;
 import dev.lockstep.server.query.Permissions;
-import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import java.util.Map;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +27,7 @@ final class FeedAnnouncements {
       return () -> null;
     }
     String feed = SqlNames.lower(name);
-    RequiredRights select = new RequiredRights(Map.of(feed, Privilege.SELECT.bit()), 0);
+    RequiredRights select = RequiredRights.of(new Need.ToFollow(feed, List.of()));
     return () -> permissions.allow(select) ? progress.of(feed) : progress.ofDefinitions();
   }
 }

@@ -106,10 +106,16 @@ final class Reception {
               + " is no time zone, or a setting is too large: "
               + e.getMessage());
     }
+    if (!Permissions.mayConnect(database, caller)) {
+      return refusal(
+          FailureKind.STATEMENT,
+          SqlState.INSUFFICIENT_PRIVILEGE.code(),
+          "permission denied for the database: CONNECT is needed");
+    }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();
     ClientMode mode = new ClientMode(database, hello);
-    Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
+    Permissions permissions = new Permissions(database, caller, connection.peer(), mode, traits);
     int version = Math.min(hello.versionMax(), Frame.VERSION);
     Calls calls = new Calls(shared, id, !hello.database().isEmpty(), version, permissions, traits);
     DatabaseConversation conversation =

@@ -1,15 +1,21 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.legacy.RebuildGuard;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.Ownership;
+import dev.lockstep.sql.runtime.access.Securable;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.FeedReconciliation;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.feed.ReplacedTables;
+import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.inverted.InvertedIndex;
 import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.runtime.stored.DatabaseCatalog;
@@ -22,8 +28,10 @@ import dev.lockstep.sql.runtime.stored.SqlMode;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.value.ClockValue;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs the statements that define something: DDL, and changes of feeds, users, databases and
@@ -43,8 +51,14 @@ final class DefinitionRunner {
   /** Whether the running list of statements has had a definition that the catalog must follow. */
   private boolean hasDefined;
 
-  /** Null unless the running list has had a definition, and there are default privileges. */
+  /** Null unless the running list of format 6 has had a definition, and there are such rows. */
   private DefaultPrivileges defaults;
+
+  /** The role that owns what the running list creates. */
+  private String creator = AccessRow.BUILT_IN_OWNER;
+
+  /** Whether the running list may have created or dropped objects since owners were settled. */
+  private boolean isUnsettled;
 
   DefinitionRunner(StateConnection connection, StatementRunner statements, ChangeRunner changes) {
     this.connection = connection;
@@ -69,6 +83,9 @@ final class DefinitionRunner {
       // The objects so far get the default privileges so far, and a REVOKE must find them.
       reconcileCatalog();
     }
+    if (connection.hasAgreedOn(FirstFormat.OWNERS)) {
+      prepareOwners(statement);
+    }
     if (reconciliation == null) {
       ReplacedTables replaced =
           connection.hasAgreedOn(FirstFormat.FEED_MIGRATIONS)
@@ -82,6 +99,9 @@ final class DefinitionRunner {
     StatementResult result =
         FeedStatement.isMeantBy(sql) ? defineFeed(sql, run) : defineWithPostings(statement, run);
     connection.indexBuilds().afterDefinition();
+    if (connection.hasAgreedOn(FirstFormat.OWNERS) && sql.startsWith(AccessTable.DELETE_FROM)) {
+      requireOwners();
+    }
     if (hasDefined && DefaultPrivileges.isChange(sql)) {
       watchNewObjects();
     }
@@ -100,6 +120,45 @@ final class DefinitionRunner {
     return result;
   }
 
+  private void prepareOwners(StatementCommand statement) throws SQLException {
+    String sql = statement.call().sql();
+    SessionSettings settings = statement.session().settings();
+    if (!settings.isEmpty()) {
+      creator = SettingFunction.currentUser(settings::get);
+    }
+    Connection sqlite = connection.writer().connection();
+    if (!Ownership.isUsedBy(sql)) {
+      if (sql.equals(Ownership.SETTLE)) {
+        settleOwners();
+      }
+      isUnsettled = true;
+    } else if (Ownership.isKept(sqlite)) {
+      settleOwners();
+    } else {
+      // The first user or grant finds all objects with the built-in owner.
+      Ownership.settle(sqlite, AccessRow.BUILT_IN_OWNER);
+    }
+  }
+
+  private void settleOwners() throws SQLException {
+    connection.writer().checkTransaction();
+    if (isUnsettled && Ownership.isKept(connection.writer().connection())) {
+      Ownership.settle(connection.writer().connection(), creator);
+    }
+    isUnsettled = false;
+  }
+
+  /** A view or routine without its owner would have more rights than before. */
+  private void requireOwners() throws SQLException, StatementRefused {
+    Optional<Securable> orphan = Ownership.orphanIn(connection.writer().connection());
+    if (orphan.isPresent()) {
+      throw new StatementRefused(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),
+          "the role is the owner of %s; run REASSIGN OWNED first, or drop what it owns"
+              .formatted(Securable.describe(orphan.get().id())));
+    }
+  }
+
   /** Runs an update that the leader has added to a client's DDL. */
   void updateCatalog(String sql) throws SQLException {
     connection.writer().checkTransaction();
@@ -109,12 +168,21 @@ final class DefinitionRunner {
       ObjectTable.update(connection.writer().connection(), sql);
       if (defaults != null && sql.equals(ObjectTable.PRUNE)) {
         defaults.forgetDropped();
+      } else if (isUnsettled && sql.equals(ObjectTable.PRUNE)) {
+        settleOwners();
       }
     }
   }
 
-  /** Gives the stored catalog one row for each object. Call after each list of statements. */
-  void reconcileCatalog() throws SQLException {
+  /** Gives each object its row in the catalog and its owner. Call after each list of statements. */
+  void finish() throws SQLException {
+    reconcileCatalog();
+    if (isUnsettled) {
+      settleOwners();
+    }
+  }
+
+  private void reconcileCatalog() throws SQLException {
     if (hasDefined && ensureCatalog()) {
       ObjectTable.reconcile(connection.writer().connection());
       if (defaults != null) {
@@ -131,7 +199,9 @@ final class DefinitionRunner {
   }
 
   private void watchNewObjects() throws SQLException {
-    if (ensureCatalog() && connection.hasAgreedOn(FirstFormat.DEFAULT_PRIVILEGES)) {
+    if (ensureCatalog()
+        && connection.hasAgreedOn(FirstFormat.DEFAULT_PRIVILEGES)
+        && !connection.hasAgreedOn(FirstFormat.OWNERS)) {
       defaults = DefaultPrivileges.watch(connection.writer().connection());
     }
   }
@@ -237,9 +307,9 @@ final class DefinitionRunner {
 
   private StatementResult removeUser(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementRefused, RowidCheckNeeded {
-    int before = connection.cluster().readUsers().entries().size();
+    int before = AccessRow.readAll(connection.writer().connection()).size();
     StatementResult result = statements.run(statement, run);
-    if (connection.cluster().readUsers().entries().size() == before) {
+    if (AccessRow.readAll(connection.writer().connection()).size() == before) {
       throw StatementRefused.noSuchUser();
     }
     return result;
@@ -278,6 +348,8 @@ final class DefinitionRunner {
   void reset() {
     hasDefined = false;
     defaults = null;
+    creator = AccessRow.BUILT_IN_OWNER;
+    isUnsettled = false;
     reconciliation = null;
   }
 }

@@ -14,6 +14,8 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.Ownership;
 import dev.lockstep.sql.runtime.error.SqlFailure;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -274,6 +276,10 @@ public final class ScriptRunner {
       connection.writer().checkTransaction();
       connection.defining();
       TemporaryObjects.dropAll(connection.writer());
+      if (connection.hasAgreedOn(FirstFormat.OWNERS)
+          && Ownership.isKept(connection.writer().connection())) {
+        Ownership.settle(connection.writer().connection(), AccessRow.BUILT_IN_OWNER);
+      }
       if (connection.hasAgreedOn(FirstFormat.INVERTED_INDEXES)) {
         connection.invertedIndexes().reconcile();
       }
@@ -370,7 +376,7 @@ public final class ScriptRunner {
     try {
       SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
-      definitions.reconcileCatalog();
+      definitions.finish();
       if (commits) {
         beforeCommit(script);
       }

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -25,11 +26,19 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   /** Analyzes SQL strings in order, from the schema that the request sees. */
   public interface Analyzer<A extends Exception, B extends Exception> {
     List<Analysis> analyze(List<String> texts) throws StatementException, SQLException, A, B;
+
+    /** Returns the rights that the request sees, or null if they are the committed ones. */
+    default RightsFacts rightsFor(List<Analysis> analyses)
+        throws StatementException, SQLException, A, B {
+      return null;
+    }
   }
 
   private final ClientTraits traits;
   private final Permissions permissions;
   private final Analyzer<A, B> analyzer;
+
+  private RightsFacts own;
 
   public BatchAnalysis(ClientTraits traits, Permissions permissions, Analyzer<A, B> analyzer) {
     this.traits = traits;
@@ -40,9 +49,19 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   /** Returns an analysis for each call, after checking the client's permissions. */
   public List<Analysis> of(Execute execute) throws RefusedException, SQLException, A, B {
     List<Analysis> analyses = analyze(execute.calls(), new TypedAnalysis(traits, execute));
-    permissions.check(analyses);
+    try {
+      own = permissions.dependsOnObjects(execute.settings()) ? analyzer.rightsFor(analyses) : null;
+    } catch (StatementException e) {
+      throw refusal(e, 0);
+    }
+    permissions.check(analyses, execute.settings(), own);
     analyses.replaceAll(permissions::guardOwnPassword);
     return analyses;
+  }
+
+  /** Returns what the check has used in place of the committed rights, or null. */
+  public RightsFacts ownRights() {
+    return own;
   }
 
   private List<Analysis> analyze(List<StatementCall> calls, TypedAnalysis typed)
@@ -54,7 +73,7 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
       if (i + 1 < texts.size() && alone.needsSteps()) {
         throw refusal(Stepwise.needed(), i);
       } else if (i + 1 < texts.size() && defines(alone)) {
-        analyses.addAll(analyzeTogether(texts, typed, i));
+        analyses.addAll(analyzeTogether(texts, i));
         break;
       }
       analyses.add(alone);
@@ -65,47 +84,35 @@ public final class BatchAnalysis<A extends Exception, B extends Exception> {
   private Analysis analyzeAlone(StatementCall call, TypedAnalysis typed, int number)
       throws RefusedException, SQLException, A, B {
     try {
-      return typed.<A, B>of(call, text -> analyzeText(text, typed, number));
+      return typed.<A, B>of(call, this::analyzeText);
     } catch (StatementException e) {
       throw refusal(e, number);
     }
   }
 
-  private Analysis analyzeText(String text, TypedAnalysis typed, int call)
-      throws StatementException, RefusedException, SQLException, A, B {
-    if (!typed.isCached(text)) {
-      permissions.checkMayDefine(text, call);
-    }
+  private Analysis analyzeText(String text) throws StatementException, SQLException, A, B {
     return analyzer.analyze(List.of(text)).get(0);
   }
 
-  private List<Analysis> analyzeTogether(List<String> texts, TypedAnalysis typed, int first)
+  private List<Analysis> analyzeTogether(List<String> texts, int first)
       throws RefusedException, SQLException, A, B {
-    for (int i = first; i < texts.size(); i++) {
-      permissions.checkMayDefine(texts.get(i), i);
-    }
     try {
       return analyzer.analyze(texts.subList(first, texts.size()));
     } catch (StatementException e) {
       int call = first + e.entry();
-      throw e.isGivenUp()
-          ? refusal(e, call)
-          : withProbe(refusal(e, call), texts.get(call), typed, call);
+      throw e.isGivenUp() ? refusal(e, call) : withProbe(refusal(e, call), texts.get(call), call);
     }
   }
 
   /** Adds the probe by which a commit certifies an error, if the call fails without the DDL too. */
-  private RefusedException withProbe(
-      RefusedException refusal, String text, TypedAnalysis typed, int call)
+  private RefusedException withProbe(RefusedException refusal, String text, int call)
       throws SQLException, A, B {
     try {
-      analyzeText(text, typed, call);
+      analyzeText(text);
       return refusal;
     } catch (StatementException e) {
       RefusedException alone = refusal(e, call);
       return alone.failure().equals(refusal.failure()) ? alone : refusal;
-    } catch (RefusedException denied) {
-      return refusal;
     }
   }
 

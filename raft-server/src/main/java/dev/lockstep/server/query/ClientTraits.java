@@ -12,6 +12,11 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.AccessList;
+import dev.lockstep.sql.runtime.access.Privilege;
+import dev.lockstep.sql.runtime.access.Rights;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.SettingFunction;
 import dev.lockstep.sql.runtime.value.SessionZone;
@@ -27,15 +32,14 @@ import java.util.Objects;
  */
 public final class ClientTraits {
 
-  /** The value of {@code current_user} in a database without logins. */
-  private static final String ANONYMOUS = "anonymous";
-
   /** The session that results from the settings of a request. */
   private record Resolved(SessionSettings changed, SessionContext session) {}
 
-  /** The analyzer for one value of the search path, which is null if the session has the first. */
-  private record Translating(String searchPath, StatementAnalyzer analyzer) {}
+  /** The analyzer for one search path, one role and one version of the rights. */
+  private record Translating(
+      String searchPath, String role, AccessList access, StatementAnalyzer analyzer) {}
 
+  private final SessionUser user;
   private final ServedDatabase database;
 
   /** The settings that no client can override. */
@@ -55,11 +59,12 @@ public final class ClientTraits {
   public ClientTraits(ServedDatabase database, Hello hello, Caller caller) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
     this.database = database;
+    this.user = new SessionUser(database, caller);
     this.ofTheNode =
         SessionSettings.of(
             Map.of(
                 SettingFunction.USER,
-                caller.kind() == Caller.Kind.ANYBODY ? ANONYMOUS : caller.user(),
+                user.name(),
                 SettingFunction.VERSION,
                 database.options().productVersion()));
     this.first =
@@ -70,9 +75,28 @@ public final class ClientTraits {
   }
 
   /** Returns what decides the translation of a session's texts. */
-  private static ClientOptions optionsOf(SessionSettings session) {
-    return ClientOptions.of(
-        session.get(SessionSettings.SEARCH_PATH), session.get(SettingFunction.USER));
+  private ClientOptions optionsOf(SessionSettings session, AccessList access) {
+    String role = user.roleIn(session);
+    ClientOptions options =
+        ClientOptions.of(
+            session.get(SessionSettings.SEARCH_PATH), role == null ? user.name() : role);
+    if (role == null && !user.isLocal()) {
+      return options;
+    }
+    Rights rights =
+        Objects.requireNonNullElseGet(
+            access.rightsOf(options.searchPath().user()), access::rightsOfEverybody);
+    return rights.isLimited()
+        ? options.ofLimitedUser(schema -> {
+          String id = Securable.idOfSchema(schema);
+          return access.knows(id) && !rights.has(Privilege.USAGE, id);
+        })
+        : options;
+  }
+
+  /** Returns the role that a request with these settings asks for, or null. */
+  String role(SessionSettings changed) {
+    return user.roleIn(changed.get(SessionSettings.ROLE) == null ? first.settings() : changed);
   }
 
   /** Asks each time, because the database may be switched while the connection is open. */
@@ -90,7 +114,7 @@ public final class ClientTraits {
         && execute.calls().stream().anyMatch(call -> mayDefine(call.sql()))) {
       ZoneId zone = ZoneNames.zoneOf(name);
       if (zone != null && !zone.normalized().equals(ZoneOffset.UTC)) {
-        return database.analyzer().in(optionsOf(session.settings()).with(zone));
+        return database.analyzer().in(optionsOf(session.settings(), user.access()).with(zone));
       }
     }
     return analyzer(execute.settings());
@@ -121,14 +145,15 @@ public final class ClientTraits {
   /** Returns the analyzer for the texts of a request with these settings. */
   public StatementAnalyzer analyzer(SessionSettings changed) {
     String path = changed.get(SessionSettings.SEARCH_PATH);
+    String role = role(changed);
+    AccessList access = user.access();
     Translating known = translating;
-    if (known == null || !Objects.equals(path, known.searchPath())) {
-      SessionSettings session =
-          path == null
-              ? first.settings()
-              : first.settings().with(SessionSettings.SEARCH_PATH, path);
-      ClientOptions options = optionsOf(session);
-      known = new Translating(path, database.analyzer().in(options));
+    if (known == null
+        || known.access() != access
+        || !Objects.equals(path, known.searchPath())
+        || !Objects.equals(role, known.role())) {
+      ClientOptions options = optionsOf(first.settings().with(changed), access);
+      known = new Translating(path, role, access, database.analyzer().in(options));
       translating = known;
     }
     return known.analyzer();
@@ -136,7 +161,10 @@ public final class ClientTraits {
 
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
-    return PlanCommands.of(plan, maxRows, session(plan.settings()));
+    boolean namesCreator =
+        (user.isLocal() || role(plan.settings()) != null)
+            && database.replica().format() >= FirstFormat.OWNERS;
+    return PlanCommands.of(plan, maxRows, session(plan.settings()), namesCreator);
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

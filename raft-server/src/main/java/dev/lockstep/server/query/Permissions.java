@@ -4,18 +4,26 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.MessageType;
 import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.access.Rights;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.pipeline.AccessStatements;
-import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.RightsFacts;
+import dev.lockstep.sql.pipeline.statement.AccessChange;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.AccessList;
+import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.Privilege;
+import dev.lockstep.sql.runtime.access.Rights;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -24,7 +32,6 @@ import dev.lockstep.sql.syntax.text.StatementKind;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -63,53 +70,89 @@ public final class Permissions {
    */
   private volatile boolean lacksSession;
 
-  /** Whether these are the permissions inside a SECURITY DEFINER routine. */
-  private final boolean asDefiner;
+  private final SessionUser user;
+  private final ClientTraits traits;
 
-  private Permissions(Permissions client) {
+  /** Null unless these are the permissions inside a SECURITY DEFINER routine of this owner. */
+  private final String definer;
+
+  /**
+   * With whose rights a request runs.
+   *
+   * @param role that of SET ROLE, or of the innermost definer that a role owns; or null
+   * @param definer the owner of the innermost SECURITY DEFINER routine, or null
+   */
+  record Acting(String role, String definer) {}
+
+  private Permissions(Permissions client, String definer) {
     this.database = client.database;
     this.caller = client.caller;
     this.peer = client.peer;
     this.mode = client.mode;
     this.passwords = client.passwords;
-    this.asDefiner = true;
+    this.user = client.user;
+    this.traits = client.traits;
+    this.definer = definer;
   }
 
-  /** Returns the client's permissions with all rights on tables and routines, and no others. */
-  public Permissions asDefiner() {
-    return new Permissions(this);
+  /**
+   * Returns the permissions for the statements of a SECURITY DEFINER routine. They trust the
+   * setting {@code role}, which must name the owner unless that is the built-in one.
+   */
+  public Permissions asDefiner(String owner) {
+    return new Permissions(this, owner);
   }
 
-  public Permissions(ServedDatabase database, Caller caller, String peer, ClientMode mode) {
-    this.asDefiner = false;
+  public Permissions(
+      ServedDatabase database, Caller caller, String peer, ClientMode mode, ClientTraits traits) {
+    this.definer = null;
     this.database = database;
     this.caller = caller;
+    this.user = new SessionUser(database, caller);
+    this.traits = traits;
     this.peer = Audit.origin(peer, database);
     this.mode = mode;
     this.passwords = hasPassword() ? new KnownPasswords(caller.verifier()) : null;
   }
 
-  /** Returns the client's current rights, or null if it must log in again. */
+  /** Whether a client that has logged in has the privilege CONNECT. */
+  public static boolean mayConnect(ServedDatabase database, Caller caller) {
+    Rights rights = new SessionUser(database, caller).rights();
+    return rights == null || rights.has(Privilege.CONNECT, Securable.DATABASE);
+  }
+
   private Rights rights() {
-    return switch (caller.kind()) {
-      case NODE -> Rights.ALL;
-      case ANYBODY -> database.loginRequired() ? null : Rights.ALL;
-      case USER -> rightsIn(users());
-      case CLUSTER_ADMINISTRATOR -> {
-        Rights rights = rightsIn(database.first().users().orElse(Users.NONE));
-        yield rights != null && rights.isSuperuser() ? Rights.ALL : null;
-      }
-    };
+    return user.rights();
   }
 
-  /** Returns null if the client's user was dropped, even if another user has its name now. */
-  private Rights rightsIn(Users users) {
-    return users.idOf(caller.user()).equals(caller.userId()) ? users.rightsOf(caller.user()) : null;
+  /** Returns the committed roles and rights. Each change yields a new instance. */
+  public AccessList access() {
+    return user.access();
   }
 
-  /** Returns all users and rights. Each change yields a new instance. */
-  Users users() {
-    return database.replica().users();
+  Acting acting(SessionSettings changed) {
+    return new Acting(traits.role(changed), definer);
+  }
+
+  private Rights rightsOf(Acting acting, AccessList access) throws RefusedException {
+    Rights own = user.rights(access);
+    if (acting.definer() == null) {
+      return acting.role() == null ? own : user.rightsAs(acting.role(), access);
+    }
+    Rights rights = acting.role() == null ? own : Actor.rightsOfOwner(acting.role(), own, access);
+    return acting.definer().equals(AccessRow.BUILT_IN_OWNER) ? rights.usingAll() : rights;
+  }
+
+  /** Whether a request needs no check, because neither it nor any owner can lack a right. */
+  private static boolean hasAll(Rights rights, AccessList access) {
+    return rights.isSuperuser() && !access.hasLimitedOwners();
+  }
+
+  /** Whether the check of a request depends on the objects that it uses, and on their rights. */
+  public boolean dependsOnObjects(SessionSettings changed) {
+    Rights rights = rights();
+    return rights != null
+        && (rights.isLimited() || traits.role(changed) != null || access().hasLimitedOwners());
   }
 
   private boolean hasPassword() {
@@ -118,25 +161,34 @@ public final class Permissions {
 
   /** Whether the client is one of this database's own users. */
   boolean isOfUser() {
-    return caller.kind() == Caller.Kind.USER;
+    return user.isLocal();
   }
 
-  boolean isOfDefiner() {
-    return asDefiner;
-  }
-
-  /** Whether the client has these rights now. Writes no audit entry. */
+  /** Whether the client's user has these rights now. Writes no audit entry. */
   public boolean allow(RequiredRights required) {
     Rights rights = rights();
-    return rights != null && rights.missing(required) == null;
+    return rights != null && required.denial(rights, access()) == null;
   }
 
-  /** Throws unless the client has these rights now. */
-  public void require(RequiredRights required) throws RefusedException {
-    Rights rights = rights();
-    String missing = rights == null ? "log in first" : rights.missing(required);
-    if (missing != null) {
-      throw denied(missing, 0);
+  boolean meets(RequiredRights.Demand demand, Acting acting, AccessList access) {
+    try {
+      return demand.denial(rightsOf(acting, access), access) == null;
+    } catch (RefusedException lacksRole) {
+      return false;
+    }
+  }
+
+  /** Throws unless a request with these settings has some rights. */
+  public void require(RequiredRights required, SessionSettings changed, AccessList access)
+      throws RefusedException {
+    require(required, 0, rightsOf(acting(changed), access), access);
+  }
+
+  private void require(RequiredRights required, int number, Rights rights, AccessList access)
+      throws RefusedException {
+    String denial = required.denial(rights, access);
+    if (denial != null) {
+      throw denied(denial, number);
     }
   }
 
@@ -201,19 +253,6 @@ public final class Permissions {
     };
   }
 
-  /**
-   * Rejects DDL from an unprivileged user before any time is spent on analysis.
-   *
-   * @param number the zero-based position of the SQL string in the request
-   */
-  public void checkMayDefine(String sql, int number) throws RefusedException {
-    Rights rights = rights();
-    String missing = rights == null ? null : rights.missing(RequiredRights.CREATE);
-    if (missing != null && StatementAnalyzer.defines(sql)) {
-      throw denied(missing, number);
-    }
-  }
-
   private void auditDenial(String why) {
     if (!denialLogged) {
       denialLogged = true;
@@ -239,18 +278,23 @@ public final class Permissions {
    * statements are permitted and need no audit log entry. False means that the full check is
    * needed.
    */
-  boolean allowAtOnce(List<Analysis> analyses) {
-    Rights rights = rights();
-    if (rights == null || mode.isLockedOut()) {
+  boolean allowAtOnce(List<Analysis> analyses, SessionSettings changed) {
+    AccessList access = access();
+    Rights rights;
+    try {
+      rights = rightsOf(acting(changed), access);
+    } catch (RefusedException e) {
       return false;
     }
-    if (rights.isSuperuser()) {
+    if (mode.isLockedOut()) {
+      return false;
+    } else if (hasAll(rights, access)) {
       return !logs(analyses);
     }
     for (Analysis analysis : analyses) {
       for (AnalyzedStatement statement : analysis.statements()) {
         RequiredRights required = database.analyzer().requiredIfKnown(statement);
-        if (required == null || rights.missing(required) != null || logs(statement)) {
+        if (required == null || required.denial(rights, access) != null || logs(statement)) {
           return false;
         }
       }
@@ -261,12 +305,15 @@ public final class Permissions {
   /**
    * Checks all statements. May block on the disk.
    *
+   * @param own what the request sees in place of the committed state, or null
    * @throws RefusedException if permission is denied for any statement
    */
-  public void check(List<Analysis> analyses) throws RefusedException, SQLException {
+  public void check(List<Analysis> analyses, SessionSettings changed, RightsFacts own)
+      throws RefusedException, SQLException {
+    Acting acting = acting(changed);
     for (int i = 0; i < analyses.size(); i++) {
       for (AnalyzedStatement statement : analyses.get(i).statements()) {
-        check(statement, i);
+        check(statement, i, acting, own);
         mode.check(statement);
         if (statement.access() != null && statement.access().database() != null) {
           checkInFirstDatabase(statement.access().summary());
@@ -278,6 +325,9 @@ public final class Permissions {
         } else if (statement.access() != null) {
           checkFirstHasUsers();
           checkNodesCanLogIn();
+          if (statement.access().traits().contains(AccessChange.Trait.NEEDS_OWNERS)) {
+            checkFormat(statement.access().summary(), FirstFormat.OWNERS);
+          }
         }
         if (logs(statement) && !lacksSession) {
           Audit.changes(
@@ -292,59 +342,57 @@ public final class Permissions {
   }
 
   /**
-   * Checks that the client may run a statement. May block on disk I/O.
+   * Checks one statement. May block on disk I/O.
    *
    * @param number the zero-based position of the statement in the request
-   * @throws RefusedException if permission is denied
+   * @param own what the statement sees in place of the committed state, or null
    */
-  public void check(AnalyzedStatement statement, int number) throws RefusedException, SQLException {
-    check(statement, number, () -> database.analyzer().required(statement));
-  }
-
-  /**
-   * Checks that the client may run a statement, using the schema of a reader's snapshot.
-   *
-   * @param schemaVersion the snapshot's schema version
-   */
-  public void check(AnalyzedStatement statement, int number, SqliteReader reader, int schemaVersion)
+  void check(AnalyzedStatement statement, int number, Acting acting, RightsFacts own)
       throws RefusedException, SQLException {
-    check(
-        statement, number, () -> database.analyzer().requiredIn(reader, schemaVersion, statement));
-  }
-
-  /** Determines the rights that a statement requires. May block on disk I/O. */
-  private interface Requirement {
-    RequiredRights find() throws StatementException, SQLException;
-  }
-
-  private void check(AnalyzedStatement statement, int number, Requirement requirement)
-      throws RefusedException, SQLException {
-    Rights rights = rights();
-    if (rights == null) {
-      throw new RefusedException(
-          Failures.statement(SqlState.INVALID_AUTHORIZATION, "log in first"));
-    }
+    AccessList access = own == null ? access() : own.access();
+    Rights rights = rightsOf(acting, access);
     if (statement.access() != null) {
       checkPasswordIsCurrent();
     }
-    if (rights.isSuperuser() || (setsOwnPassword(statement) && statement.access().passwordOnly())) {
+    if (hasAll(rights, access)
+        || (setsOwnPassword(statement) && statement.access().passwordOnly())) {
       return;
     }
-    String missing;
     try {
-      RequiredRights required = requirement.find();
-      missing =
-          rights.missing(asDefiner ? new RequiredRights(Map.of(), required.database()) : required);
+      RequiredRights required =
+          own == null ? database.analyzer().required(statement) : own.required().get(statement);
+      require(required, number, rights, access);
     } catch (StatementException e) {
       throw new RefusedException(Failures.ofAnalysis(e, number));
     }
-    if (missing != null) {
-      throw denied(missing, number);
+  }
+
+  /**
+   * Checks a statement for a reader's snapshot. If that has another schema, a name may mean another
+   * object there, so the snapshot's rights must allow the statement as well as the present ones.
+   */
+  void check(
+      AnalyzedStatement statement,
+      int number,
+      SessionSettings changed,
+      SqliteReader reader,
+      int schemaVersion)
+      throws RefusedException, SQLException {
+    Acting acting = acting(changed);
+    if (database.analyzer().schemaVersion() == schemaVersion
+        || reader.showsSystem()
+        || !dependsOnObjects(changed)) {
+      check(statement, number, acting, null);
+      return;
     }
+    RightsFacts then = database.analyzer().rightsOn(reader.connection(), List.of(statement));
+    check(statement, number, acting, then);
+    check(statement, number, acting, new RightsFacts(access(), then.required()));
   }
 
   private void checkPasswordIsCurrent() throws RefusedException {
-    Users home = isOfUser() ? users() : database.first().users().orElse(Users.NONE);
+    Users home =
+        isOfUser() ? database.replica().users() : database.first().users().orElse(Users.NONE);
     if (hasPassword() && !passwords.contains(home.verifierOf(caller.user()))) {
       auditDenial(AccessStatements.PASSWORD_CHANGED);
       throw refused(SqlState.INVALID_AUTHORIZATION.code(), AccessStatements.PASSWORD_CHANGED);
@@ -383,13 +431,17 @@ public final class Permissions {
 
   private void checkFormat(String feature, int format) throws RefusedException {
     if (database.replica().format() < format) {
-      throw refused(
-          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
-          feature
-              + " is available when all members run a version that reads format "
-              + format
-              + "; 'lockstep status' says which do not");
+      throw lacksFormat(feature, format);
     }
+  }
+
+  static RefusedException lacksFormat(String feature, int format) {
+    return refused(
+        SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+        feature
+            + " is available when all members run a version that reads format "
+            + format
+            + "; 'lockstep status' says which do not");
   }
 
   /** Users of an additional database would protect nothing while nobody has to log in. */

@@ -22,20 +22,27 @@ final class PlanCommands {
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param session the client's session, of which each statement gets what it can read
+   * @param namesCreator whether the first definition carries the settings, from which replicas take
+   *     the owner of new objects
    */
-  static List<StatementCommand> of(Plan plan, long maxRows, SessionContext session) {
+  static List<StatementCommand> of(
+      Plan plan, long maxRows, SessionContext session, boolean namesCreator) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts = Limits.STATEMENTS_MAX - requiredCount(statements);
     boolean definesSettingReader = definesSettingReader(statements);
+    boolean lacksCreator = namesCreator;
     for (Statement statement : statements) {
+      boolean isFirstDefinition = lacksCreator && statement.analyzed().kind() == StatementKind.DDL;
+      lacksCreator &= !isFirstDefinition;
       StatementCommand command =
           new StatementCommand(
                   statement.call(),
                   kind(statement.analyzed()),
                   rows(statement.analyzed()),
                   maxRows,
-                  neededBy(statement.analyzed(), session, definesSettingReader))
+                  neededBy(
+                      statement.analyzed(), session, definesSettingReader || isFirstDefinition))
               .withPlain(statement.analyzed().plain());
       commands.add(command.withTableDigest(statement.tableDigest()));
       for (String update : statement.textUpdates()) {
@@ -78,13 +85,11 @@ final class PlanCommands {
   }
 
   private static SessionContext neededBy(
-      AnalyzedStatement statement, SessionContext session, boolean definesSettingReader) {
+      AnalyzedStatement statement, SessionContext session, boolean needsSettings) {
     ZoneOffsets zone = session.zone();
     return new SessionContext(
         zone == null || statement.dates().needs(zone.isComplete()) ? zone : ZoneOffsets.LEFT_OUT,
-        statement.usesSettings() || definesSettingReader
-            ? session.settings()
-            : SessionSettings.NONE);
+        statement.usesSettings() || needsSettings ? session.settings() : SessionSettings.NONE);
   }
 
   private static StatementCommand.Kind kind(AnalyzedStatement statement) {

@@ -82,7 +82,12 @@ public final class QueryRunner {
     }
     String typed = execute.calls().size() == 1 ? execute.calls().get(0).sql() : null;
     for (Plan.Statement statement : plan.statements()) {
-      permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
+      permissions.check(
+          statement.analyzed(),
+          results.statement(),
+          execute.settings(),
+          reader,
+          state.schemaVersion());
       showSystem(statement.analyzed().systemRead(), lease);
       StatementCall call = statement.toRun(reader, results.room(), List.of());
       Tick tick = clock == null ? null : clock.next(call.parameterRows().size());

@@ -53,7 +53,8 @@ public final class Statements {
       }
       analyses.add(analysis);
     }
-    if (!permissions.allowAtOnce(analyses) || BatchAnalysis.hasCallAfterDefinition(analyses)) {
+    if (!permissions.allowAtOnce(analyses, execute.settings())
+        || BatchAnalysis.hasCallAfterDefinition(analyses)) {
       return null;
     }
     try {

@@ -11,15 +11,13 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.state.TransactionView;
-import dev.lockstep.sql.legacy.schema.RoutineView;
-import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
 import dev.lockstep.sql.runtime.feed.Feeds;
-import dev.lockstep.sql.runtime.stored.DefaultPrivileges;
 import dev.lockstep.sql.runtime.system.SystemContent;
 import dev.lockstep.sql.runtime.system.SystemTable;
-import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -285,13 +283,13 @@ public final class SystemTables implements SystemContent {
 
   private void users(Rows rows) throws SQLException {
     Users users = database.replica().users();
-    for (Users.Entry entry : users.entries()) {
+    for (AccessRow entry : users.access().rows()) {
       if (entry.kind().equals("user")) {
         String roles =
-            users.entries().stream()
+            users.access().rows().stream()
                 .filter(other -> other.kind().equals("role"))
                 .filter(other -> other.grantee().equals(entry.grantee()))
-                .map(Users.Entry::object)
+                .map(AccessRow::object)
                 .collect(Collectors.joining(", "));
         rows.add(
             entry.grantee(),
@@ -303,30 +301,9 @@ public final class SystemTables implements SystemContent {
   }
 
   private void grants(Rows rows) throws SQLException {
-    for (Users.Entry entry : database.replica().users().entries()) {
-      if (entry.rights() != 0 && !entry.kind().equals("user")) {
-        rows.add(
-            entry.grantee(),
-            switch (entry.kind()) {
-              case "table" -> tableOrRoutine(entry.object());
-              case "schema" -> "ALL TABLES IN SCHEMA " + entry.object();
-              case DefaultPrivileges.ON_TABLES -> "NEW TABLES" + inSchema(entry.object());
-              case DefaultPrivileges.ON_SEQUENCES -> "NEW SEQUENCES" + inSchema(entry.object());
-              default -> "ALL TABLES";
-            },
-            Privilege.describe(entry.rights()));
-      }
+    for (GrantListing.Line line : GrantListing.of(database.replica().users().access())) {
+      rows.add(line.grantee(), line.object(), Privilege.describe(line.rights()));
     }
-  }
-
-  private static String tableOrRoutine(String stored) {
-    return stored.startsWith(RoutineView.ROUTINE_PREFIX)
-        ? QualifiedName.inMessage(stored).replaceFirst(RoutineView.ROUTINE_PREFIX, "ROUTINE ")
-        : QualifiedName.inGrants(stored);
-  }
-
-  private static String inSchema(String schema) {
-    return schema.isEmpty() ? "" : " IN SCHEMA " + schema;
   }
 
   private void connections(Rows rows) throws SQLException {

@@ -48,10 +48,6 @@ public final class TypedAnalysis {
     this.analyzer = traits.analyzer(execute);
   }
 
-  boolean isCached(String text) {
-    return analyzer.cached(text) != null;
-  }
-
   /** Returns the cached analysis for the current schema, or null. Safe on event loops. */
   public Analysis cached(StatementCall call) {
     if (!call.types().isEmpty() && !analyzer.knowsOpenParameters(call.sql())) {

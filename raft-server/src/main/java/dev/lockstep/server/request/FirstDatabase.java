@@ -1,8 +1,8 @@
 package dev.lockstep.server.request;
 
 import dev.lockstep.server.access.LoginDelays;
-import dev.lockstep.server.access.Rights;
 import dev.lockstep.server.access.Users;
+import dev.lockstep.sql.runtime.access.Rights;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -5,6 +5,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.facts.rows.ChangeCapture;
 import dev.lockstep.sql.facts.rows.KeyDigests;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.RightsMigration;
 import dev.lockstep.sql.runtime.connection.ReusableStatement;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -515,6 +516,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     if (format < FirstFormat.PROGRAMS && agreed >= FirstFormat.PROGRAMS) {
       defining();
       rowEvents.install();
+    }
+    if (agreed >= FirstFormat.OWNERS && RightsMigration.run(writer.connection())) {
+      defining();
     }
     format = Math.max(format, agreed);
     if (key != null) {

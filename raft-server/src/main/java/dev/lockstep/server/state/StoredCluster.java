@@ -2,8 +2,8 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.access.Users;
+import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
-import dev.lockstep.sql.runtime.stored.AccessTable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -90,21 +90,7 @@ public final class StoredCluster {
 
   /** All users and rights. */
   public Users readUsers() throws SQLException {
-    List<Users.Entry> entries = new ArrayList<>();
-    try (Statement statement = writer.connection().createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                "SELECT grantee, kind, object, rights, verifier FROM " + AccessTable.TABLE)) {
-      while (row.next()) {
-        entries.add(
-            new Users.Entry(
-                row.getString(1),
-                row.getString(2),
-                row.getString(3),
-                row.getInt(4),
-                row.getString(5)));
-      }
-    }
-    return entries.isEmpty() ? Users.NONE : new Users(entries);
+    AccessList access = AccessList.read(writer.connection());
+    return access.rows().isEmpty() ? Users.NONE : new Users(access);
   }
 }

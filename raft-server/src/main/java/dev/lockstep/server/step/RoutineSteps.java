@@ -23,14 +23,17 @@ import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.query.ClientTraits;
 import dev.lockstep.server.query.ModeAnswers;
-import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.TransactionSchema;
+import dev.lockstep.server.transaction.state.LockWaitException;
+import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.ddl.split.Step;
 import dev.lockstep.sql.lower.value.Context;
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.routine.procedure.Field;
@@ -38,15 +41,16 @@ import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.routine.step.StepwiseRequest;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.SetConstraints;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -68,8 +72,6 @@ final class RoutineSteps implements StepClient {
   private final Execute execute;
   private final OpenTransaction transaction;
   private final StepRequests steps;
-  private final StepRequests stepsOfDefiner;
-  private final Permissions permissions;
   private final ClientTraits traits;
   private final CallNumbers numbers;
 
@@ -88,8 +90,6 @@ final class RoutineSteps implements StepClient {
       Execute execute,
       OpenTransaction transaction,
       StepRequests steps,
-      StepRequests stepsOfDefiner,
-      Permissions permissions,
       ClientTraits traits,
       CallNumbers numbers) {
     this.numbers = numbers;
@@ -97,8 +97,6 @@ final class RoutineSteps implements StepClient {
     this.execute = execute;
     this.transaction = transaction;
     this.steps = steps;
-    this.stepsOfDefiner = stepsOfDefiner;
-    this.permissions = permissions;
     this.traits = traits;
   }
 
@@ -131,7 +129,7 @@ final class RoutineSteps implements StepClient {
       index = 0;
       row = 0;
       if (endsTransaction && transaction.deferring != null) {
-        run(new Step(SetConstraints.AT_COMMIT, List.of(), new Context(Map.of(), false)));
+        run(new Step(SetConstraints.AT_COMMIT, List.of(), Context.OF_CLIENT));
       }
       interpreter.finish();
       return answer();
@@ -197,7 +195,7 @@ final class RoutineSteps implements StepClient {
   /** Runs a statement without a result. Returns its failure, or null. */
   Failure control(String sql) {
     try {
-      run(new Step(sql, List.of(), new Context(Map.of(), false)));
+      run(new Step(sql, List.of(), Context.OF_CLIENT));
       return null;
     } catch (StatementException e) {
       return Failures.statement(e.error(), 0);
@@ -240,12 +238,15 @@ final class RoutineSteps implements StepClient {
   }
 
   private Executed send(Step step, boolean isAnswer) throws StatementException {
-    ServerMessage answer =
-        answerOf(executeOf(step, isAnswer), step.context().asDefiner() ? stepsOfDefiner : steps);
+    ServerMessage answer = answerOf(executeOf(step, isAnswer), stepsFor(step.context()));
     if (!(answer instanceof Executed executed)) {
       throw errorOf((Failure) answer);
     }
     return completed(executed);
+  }
+
+  private StepRequests stepsFor(Context context) {
+    return context.definer() == null ? steps : steps.asDefiner(context.definer());
   }
 
   private ServerMessage answerOf(Execute own, StepRequests runner) {
@@ -357,6 +358,16 @@ final class RoutineSteps implements StepClient {
   @Override
   public <T> T lookUp(Context context, Lookup<T> lookup) throws StatementException {
     StatementAnalyzer analyzer = traits.analyzer(settingsOf(context));
+    return ask(schema -> schema.lookUp(analyzer, lookup));
+  }
+
+  /** A question about the state that the transaction sees. */
+  private interface Question<T> {
+    T ask(TransactionSchema schema)
+        throws TransactionLostException, LockWaitException, StatementException, SQLException;
+  }
+
+  private <T> T ask(Question<T> question) throws StatementException {
     ActiveTransaction active = transaction.active();
     List<T> found = new ArrayList<>();
     ServerMessage failure;
@@ -368,7 +379,7 @@ final class RoutineSteps implements StepClient {
               active::cancel,
               () -> {
                 try {
-                  found.add(active.schema().lookUp(analyzer, lookup));
+                  found.add(question.ask(active.schema()));
                   return null;
                 } catch (StatementException e) {
                   return Failures.ofAnalysis(e, 0);
@@ -384,9 +395,23 @@ final class RoutineSteps implements StepClient {
   }
 
   @Override
-  public void require(RequiredRights rights) throws StatementException {
+  public String ownerOf(String id) throws StatementException {
+    return access().ownerOf(id);
+  }
+
+  private AccessList access() throws StatementException {
+    StatementAnalyzer analyzer = traits.analyzer(execute.settings());
+    RightsFacts own = ask(schema -> schema.ownRights(analyzer, List.of()));
+    return own == null ? steps.permissions().access() : own.access();
+  }
+
+  @Override
+  public void require(RequiredRights rights, Context context) throws StatementException {
+    SessionSettings settings = settingsOf(context);
     try {
-      permissions.require(rights);
+      if (steps.permissions().dependsOnObjects(settings)) {
+        stepsFor(context).permissions().require(rights, settings, access());
+      }
     } catch (RefusedException e) {
       throw errorOf(e.failure());
     }

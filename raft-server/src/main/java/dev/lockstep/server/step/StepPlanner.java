@@ -13,6 +13,7 @@ import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.Planner;
 import dev.lockstep.server.query.TypedAnalysis;
+import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -26,10 +27,12 @@ import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import dev.lockstep.sql.facts.rows.KeyedInsert;
 import dev.lockstep.sql.facts.rows.RowAccesses;
 import dev.lockstep.sql.file.TableStatistics;
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.RowLock;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import java.sql.SQLException;
@@ -64,14 +67,15 @@ final class StepPlanner {
     int version = schema.beginPlan(analyzer);
     boolean isPlanned = early != null && early.plan().schemaVersion() == version;
     List<Analysis> analyses;
+    RightsFacts ownRights = null;
     try {
       if (isPlanned) {
         analyses = List.of(early.analysis());
-        permissions.check(analyses);
+        permissions.check(analyses, execute.settings(), null);
       } else {
-        BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> own =
-            texts -> schema.analyze(analyzer, texts);
-        analyses = new BatchAnalysis<>(traits, permissions, own).of(execute);
+        var batch = new BatchAnalysis<>(traits, permissions, new InTransaction(schema, analyzer));
+        analyses = batch.of(execute);
+        ownRights = batch.ownRights();
       }
     } catch (RefusedException e) {
       // The refusal may become a step, because the client learns about the schema from it.
@@ -82,6 +86,14 @@ final class StepPlanner {
     if (plan.needsSteps() && !transaction.isInCall) {
       throw StepwiseCalls.needed();
     }
+    if (transaction.deferring != null && plan.defines() && traits.analyzer(execute).isLimited()) {
+      // The rights of deferred triggers were checked with the writes that have queued them.
+      throw new RefusedException(
+          Failures.statement(
+              SqlState.OBJECT_IN_USE,
+              "a user without the privilege CREATE cannot define objects after a write that has"
+                  + " deferred triggers; commit first"));
+    }
     if (!plan.writes()) {
       int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
       schema.plan(analyzer, translator, used, translationOf(plan));
@@ -91,7 +103,7 @@ final class StepPlanner {
     if (!plan.routineLocks().isEmpty()) {
       transaction.noteRowLockRequest();
     }
-    transaction.writes().add(analyses, permissions);
+    transaction.writes().add(analyses, permissions, execute.settings(), ownRights);
     transaction.lastPlan = plan;
     if (transaction.deferring != null || plan.has(Op.OnDeferred.class)) {
       transaction.deferring = execute;
@@ -99,9 +111,39 @@ final class StepPlanner {
     return plan;
   }
 
+  /** Analyzes for the state that a transaction sees. */
+  private record InTransaction(TransactionSchema schema, StatementAnalyzer analyzer)
+      implements BatchAnalysis.Analyzer<TransactionLostException, LockWaitException> {
+    @Override
+    public List<Analysis> analyze(List<String> texts)
+        throws TransactionLostException, LockWaitException, StatementException, SQLException {
+      return schema.analyze(analyzer, texts);
+    }
+
+    @Override
+    public RightsFacts rightsFor(List<Analysis> analyses)
+        throws TransactionLostException, LockWaitException, StatementException, SQLException {
+      return schema.ownRights(analyzer, Analysis.statementsOf(analyses));
+    }
+  }
+
+  /** Analyzes for the state that a step would see after the DDL of others. */
+  private record Again(Translation.Analyzer analyzer)
+      implements BatchAnalysis.Analyzer<RuntimeException, RuntimeException> {
+    @Override
+    public List<Analysis> analyze(List<String> texts) throws StatementException, SQLException {
+      return analyzer.analyze(texts);
+    }
+
+    @Override
+    public RightsFacts rightsFor(List<Analysis> analyses) throws SQLException {
+      return analyzer.ownRights(Analysis.statementsOf(analyses));
+    }
+  }
+
   private Translation translate(Execute execute, Translation.Analyzer analyzer)
       throws SQLException {
-    BatchAnalysis.Analyzer<RuntimeException, RuntimeException> other = analyzer::analyze;
+    Again other = new Again(analyzer);
     try {
       return translationOf(
           planOf(execute, new BatchAnalysis<>(traits, permissions, other).of(execute)));
@@ -179,7 +221,7 @@ final class StepPlanner {
     }
   }
 
-  /** Returns null for a new definition, whose author's rights have not been checked yet. */
+  /** Returns null for a new definition, which needs no numbers and is costly to analyze twice. */
   private Analysis analyzeEarly(
       String text, StatementAnalyzer analyzer, Request request, ActiveTransaction active)
       throws StatementException, SQLException {

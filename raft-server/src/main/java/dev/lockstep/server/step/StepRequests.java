@@ -47,6 +47,7 @@ public final class StepRequests {
 
   private final ServedDatabase database;
   private final SystemContent system;
+  private final Freshness freshness;
   private final Writes writes;
   private final Permissions permissions;
   private final ClientTraits traits;
@@ -62,11 +63,22 @@ public final class StepRequests {
       ClientTraits traits) {
     this.database = database;
     this.system = system;
+    this.freshness = freshness;
     this.writes = writes;
     this.permissions = permissions;
     this.traits = traits;
     this.planner = new StepPlanner(database, permissions, traits);
     this.attempts = new StepAttempts(database, planner, freshness, writes, traits);
+  }
+
+  /** Returns the runner for the statements of a SECURITY DEFINER routine with this owner. */
+  StepRequests asDefiner(String owner) {
+    return new StepRequests(
+        database, system, freshness, writes, permissions.asDefiner(owner), traits);
+  }
+
+  Permissions permissions() {
+    return permissions;
   }
 
   /**
@@ -128,7 +140,7 @@ public final class StepRequests {
     if (query == null && (access == null || access.numbers().isEmpty())) {
       return null;
     }
-    permissions.check(List.of(earlyPlan.analysis()));
+    permissions.check(List.of(earlyPlan.analysis()), plan.settings(), null);
     writes.check(plan);
     if (query != null) {
       return sequences.answer(query);

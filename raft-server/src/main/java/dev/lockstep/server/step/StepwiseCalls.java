@@ -14,7 +14,6 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.query.ClientTraits;
-import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
@@ -33,23 +32,11 @@ public final class StepwiseCalls {
   private static final String SAVEPOINT = "routine_call";
 
   private final StepRequests steps;
-  private final StepRequests stepsOfDefiner;
-  private final Permissions permissions;
   private final ClientTraits traits;
 
-  /**
-   * Serves one connection.
-   *
-   * @param stepsOfDefiner runs statements with the rights of a SECURITY DEFINER routine
-   */
-  public StepwiseCalls(
-      StepRequests steps,
-      StepRequests stepsOfDefiner,
-      Permissions permissions,
-      ClientTraits traits) {
+  /** Serves one connection. */
+  public StepwiseCalls(StepRequests steps, ClientTraits traits) {
     this.steps = steps;
-    this.stepsOfDefiner = stepsOfDefiner;
-    this.permissions = permissions;
     this.traits = traits;
   }
 
@@ -80,8 +67,7 @@ public final class StepwiseCalls {
 
   private RoutineSteps client(
       Request request, Execute execute, OpenTransaction transaction, CallNumbers numbers) {
-    return new RoutineSteps(
-        request, execute, transaction, steps, stepsOfDefiner, permissions, traits, numbers);
+    return new RoutineSteps(request, execute, transaction, steps, traits, numbers);
   }
 
   /** Runs a request in the client's transaction, as if it were one step. */

@@ -9,6 +9,7 @@ import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.SchemaChange;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.facts.rows.SerialInsert;
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.SchemaDescriber;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
@@ -52,6 +53,14 @@ public final class TransactionSchema {
       return inside(writer -> analyzer.analyzeBatchOn(writer.connection(), texts));
     }
     return analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+  }
+
+  /** Returns the rights that the transaction sees, or null if they are the committed ones. */
+  public RightsFacts ownRights(StatementAnalyzer analyzer, List<AnalyzedStatement> statements)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return transaction.definesSchema()
+        ? inside(writer -> analyzer.rightsOn(writer.connection(), statements))
+        : null;
   }
 
   /** Answers a routine's question about the schema that the transaction sees. */

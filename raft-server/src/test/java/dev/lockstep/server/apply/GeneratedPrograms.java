@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
@@ -45,7 +46,7 @@ final class GeneratedPrograms {
                 parameters,
                 List.of(new Column("a", ""), new Column("b", "")),
                 List.of(new Routine("procedure p", parameters + 4, code))),
-            List.of(new ProgramFacts.Part(statement, true, false)),
+            List.of(new ProgramFacts.Part(statement, Actor.CALLER, false)),
             RequiredRights.NOTHING,
             false);
     return answers ? facts.inPlaceOf(statement) : facts.toStatement();

@@ -23,7 +23,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.state.SessionState;
-import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.runtime.access.Privilege;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,7 +2,9 @@ package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,10 +13,15 @@ import java.util.stream.Stream;
  * cache of translations. SQLite's kind has no schemas and no zones, and ignores it.
  *
  * @param definingZone the time zone of new checks, and of the literals in new indexes; null for UTC
+ * @param isLimited whether the user's rights depend on the object. Then each definition is
+ *     translated alone, and with the rights that it needs
+ * @param closedSchemas the names on the path that the user may not use, and that lookups skip
  */
-public record ClientOptions(SearchPath searchPath, ZoneId definingZone) {
+public record ClientOptions(
+    SearchPath searchPath, ZoneId definingZone, boolean isLimited, List<String> closedSchemas) {
   /** The options of a session in UTC that has only {@code public} on its search path. */
-  public static final ClientOptions DEFAULT = new ClientOptions(SearchPath.PUBLIC, null);
+  public static final ClientOptions DEFAULT =
+      new ClientOptions(SearchPath.PUBLIC, null, false, List.of());
 
   /**
    * Returns the options of a session in UTC.
@@ -30,17 +37,33 @@ public record ClientOptions(SearchPath searchPath, ZoneId definingZone) {
   /** Returns a text that no other options have. */
   public String key() {
     return Stream.concat(
-            Stream.of(definingZone, searchPath.user() == null, searchPath.user()),
+            Stream.of(
+                definingZone,
+                isLimited,
+                closedSchemas.stream().map(SqlNames::quoted).toList(),
+                searchPath.user() == null,
+                searchPath.user()),
             searchPath.names().stream())
         .map(part -> SqlNames.quoted(String.valueOf(part)))
         .collect(Collectors.joining(" "));
   }
 
   public ClientOptions with(SearchPath other) {
-    return new ClientOptions(other, definingZone);
+    return new ClientOptions(other, definingZone, isLimited, closedSchemas);
   }
 
   public ClientOptions with(ZoneId other) {
-    return new ClientOptions(searchPath, other);
+    return new ClientOptions(searchPath, other, isLimited, closedSchemas);
+  }
+
+  /** Returns these options for a limited user, given the test for a schema without USAGE. */
+  public ClientOptions ofLimitedUser(Predicate<String> isClosed) {
+    return new ClientOptions(
+        searchPath, definingZone, true, searchPath.expanded().stream().filter(isClosed).toList());
+  }
+
+  /** Returns these options for code that runs with the rights of its owner. */
+  ClientOptions ofOwner() {
+    return new ClientOptions(searchPath, definingZone, isLimited, List.of());
   }
 }

@@ -32,6 +32,7 @@ public final class Namespace {
     this.options = options;
     Set<String> existing = new LinkedHashSet<>();
     options.searchPath().expanded().stream()
+        .filter(name -> !options.closedSchemas().contains(name))
         .map(schema::schemaNamed)
         .filter(Objects::nonNull)
         .forEach(existing::add);
@@ -51,6 +52,9 @@ public final class Namespace {
   public Namespace inside(Routine routine) {
     if (routine.kind() == Routine.Kind.DO) {
       return this;
+    }
+    if (routine.isSecurityDefiner() && !options.closedSchemas().isEmpty()) {
+      return new Namespace(schema, options.ofOwner()).inside(routine);
     }
     String own = QualifiedName.ofStored(routine.name()).schema();
     if (routine.searchPath() != null) {
@@ -81,7 +85,8 @@ public final class Namespace {
    * all sessions, because any of them may translate the object again.
    */
   public Namespace ofDefinition(String stored) {
-    return under(List.of(QualifiedName.ofStored(stored).schema(), Schema.PUBLIC));
+    return new Namespace(schema, options.ofOwner())
+        .under(List.of(QualifiedName.ofStored(stored).schema(), Schema.PUBLIC));
   }
 
   public Schema schema() {

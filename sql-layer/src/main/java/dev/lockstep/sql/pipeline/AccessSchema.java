@@ -4,19 +4,25 @@ import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.bytecode.VirtualTables;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.CallerView;
-import dev.lockstep.sql.pipeline.statement.Privilege;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
+import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.system.SystemRead;
 import dev.lockstep.sql.runtime.system.SystemSchema;
 import dev.lockstep.sql.runtime.system.SystemTable;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -29,18 +35,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Determines the privileges that a statement needs on the tables and views that it names directly.
- * Tables reached through views, triggers or foreign keys need none, because those act with their
- * creator's privileges, like views in PostgreSQL. To leave such tables out, the statement is
- * compiled on an empty copy of the schema that has plain tables in place of views, and no triggers
- * or foreign keys. Valid for one schema version; not thread-safe.
+ * Finds the rights that a statement needs. Its bytecode shows the tables and views that it names,
+ * because it is compiled on an empty copy of the schema that has plain tables in place of views,
+ * and no triggers or foreign keys. Valid for one schema version; not thread-safe.
  */
 final class AccessSchema implements AutoCloseable {
-  /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
+  /** The tables of the schema, which every user may read. */
   private static final Set<String> FREE =
-      Set.of("sqlite_schema", WrittenTexts.TABLE, ObjectTable.TABLE, "sqlite_sequence");
+      Set.of("sqlite_schema", WrittenTexts.TABLE, ObjectTable.TABLE);
 
   /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS =
@@ -63,14 +69,40 @@ final class AccessSchema implements AutoCloseable {
   private static final Set<Integer> INCREMENT = Set.of(1);
 
   private final Connection source;
-  private final SchemaCopy copy;
+  private final StatementCompiler compiler;
+  private final TableRights tables;
+
+  /** Null until it is needed. */
+  private SchemaCopy copy;
+
   private final Map<Integer, String> namesByRoot = new HashMap<>();
   private final Set<Integer> sequenceRoots = new HashSet<>();
   private Map<String, String> namesByAddress;
 
-  private AccessSchema(Connection source, SchemaCopy copy) throws SQLException {
-    this.source = source;
-    this.copy = copy;
+  /** Uses the compiler's schema, which must not change meanwhile. */
+  AccessSchema(StatementCompiler compiler) {
+    this.source = compiler.connection();
+    this.compiler = compiler;
+    this.tables = new TableRights(compiler);
+  }
+
+  private Connection copy() throws SQLException {
+    if (copy == null) {
+      SchemaCopy made = SchemaCopy.ofTables(source, viewsAsTables(source));
+      try {
+        made.execute("PRAGMA foreign_keys = OFF");
+        readRoots(made);
+      } catch (SQLException | RuntimeException | Error e) {
+        try (made) {
+          throw e;
+        }
+      }
+      copy = made;
+    }
+    return copy.connection();
+  }
+
+  private void readRoots(SchemaCopy copy) throws SQLException {
     try (Statement statement = copy.connection().createStatement();
         ResultSet row =
             statement.executeQuery(
@@ -85,25 +117,9 @@ final class AccessSchema implements AutoCloseable {
     namesByRoot.put(1, "sqlite_schema");
   }
 
-  /** Copies the schema of {@code source}, which must not change while the result is in use. */
-  static AccessSchema of(Connection source) throws SQLException {
-    SchemaCopy copy = SchemaCopy.ofTables(source, viewsAsTables(source));
-    try {
-      copy.execute("PRAGMA foreign_keys = OFF");
-      return new AccessSchema(source, copy);
-    } catch (SQLException | RuntimeException | Error e) {
-      try (copy) {
-        throw e;
-      }
-    }
-  }
-
-  /** Leaves out the queries of materialized views, so that reading one needs the right CREATE. */
   private static List<String> viewsAsTables(Connection source) throws SQLException {
     List<String> tables = new ArrayList<>();
-    String query =
-        "SELECT name FROM sqlite_schema WHERE type = 'view'"
-            + (ObjectTable.exists(source) ? " AND NOT " + ObjectTable.IS_OWNED_VIEW : "");
+    String query = "SELECT name FROM sqlite_schema WHERE type = 'view'";
     try (Statement statement = source.createStatement();
         ResultSet views = statement.executeQuery(query)) {
       while (views.next()) {
@@ -145,8 +161,8 @@ final class AccessSchema implements AutoCloseable {
     if (statement.program() != null) {
       return statement.program().<SQLException, SQLException>required(this::required);
     }
-    if (statement.access() != null) {
-      return statement.access().isOnObjects() ? RequiredRights.CREATE : RequiredRights.SUPERUSER;
+    if (statement.access() != null && statement.callerView() == null) {
+      return statement.access().required();
     }
     if (statement.systemRead() != null) {
       return ofSystem(statement);
@@ -160,9 +176,10 @@ final class AccessSchema implements AutoCloseable {
 
   private RequiredRights ofText(AnalyzedStatement statement) throws SQLException {
     CallerView view = statement.callerView();
-    return view == null
-        ? required(StatementShape.of(statement.sql()), statement.kind())
-        : view.with(required(StatementShape.of(view.sql()), statement.kind()));
+    String sql = view == null ? statement.sql() : view.sql();
+    RequiredRights named =
+        sql.isEmpty() ? RequiredRights.NOTHING : required(StatementShape.of(sql), statement.kind());
+    return tables.complete(view == null ? named : named.and(view.rights()));
   }
 
   private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
@@ -199,8 +216,8 @@ final class AccessSchema implements AutoCloseable {
     if (read.forAdministrators() || !read.tables().stream().allMatch(SystemTable::isPublic)) {
       return RequiredRights.SUPERUSER;
     }
-    try (AccessSchema schema = AccessSchema.of(source)) {
-      SystemSchema.attach(schema.copy.connection(), null);
+    try (AccessSchema schema = new AccessSchema(compiler)) {
+      SystemSchema.attach(schema.copy(), null);
       return schema.ofText(statement);
     }
   }
@@ -209,40 +226,32 @@ final class AccessSchema implements AutoCloseable {
     SequenceUpdate.Query number = SequenceUpdate.queryOf(shape.sql());
     if (number != null && number.counter() != null) {
       // Whoever may insert can advance the table's counter anyway.
-      return new RequiredRights(Map.of(number.sequence(), Privilege.INSERT.bit()), 0);
+      return RequiredRights.toUse(number.sequence(), Privilege.INSERT.bit());
     } else if (number != null) {
-      return new RequiredRights(Map.of(number.sequence(), Privilege.USAGE.bit()), 0);
+      return RequiredRights.toUse(number.sequence(), Privilege.USAGE.bit());
     }
     Program program;
     try {
-      program = Program.explain(copy.connection(), shape.sql());
+      program = Program.explain(copy(), shape.sql());
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The statement may fail to compile here because it names a table that its own, still open
-      // transaction has created. Require the CREATE privilege, which the user already needed to
-      // create that table.
+      // The statement names what its own request has created. Only a user with CREATE gets here.
       return RequiredRights.CREATE;
     }
     if (program.usesTemp()) {
       return RequiredRights.SUPERUSER;
     }
-    Map<String, Integer> tables = new HashMap<>();
+    Map<String, Integer> tables = new TreeMap<>();
     for (int root : program.readRoots()) {
       if (!sequenceRoots.contains(root) || !program.readColumns(root).equals(INCREMENT)) {
         add(tables, nameOf(root), Privilege.SELECT.bit());
       }
     }
     int changes = changes(shape);
-    boolean alone = program.writtenRoots().size() == 1;
     for (int root : program.writtenRoots()) {
-      String name = nameOf(root);
-      // Require no privilege on sqlite_sequence if it is only written as a side effect, as by every
-      // INSERT into an AUTOINCREMENT table.
-      if (alone || !name.equals("sqlite_sequence")) {
-        tables.merge(name, changes, (a, b) -> a | b);
-      }
+      add(tables, nameOf(root), changes);
     }
     // Only explicit nextval() calls count; a call in a column default needs no privilege.
     Set<String> sequences = NextValueFunction.calledBy(shape);
@@ -252,14 +261,14 @@ final class AccessSchema implements AutoCloseable {
     for (String sequence : sequences) {
       tables.merge(sequence, Privilege.USAGE.bit(), (a, b) -> a | b);
     }
-    int database = 0;
+    RequiredRights general = RequiredRights.NOTHING;
     for (String address : program.virtualTables()) {
       String name = nameOf(address);
       if (name == null) {
         if (!Program.explain(copy.connection(), ORPHANS).virtualTables().contains(address)) {
           return RequiredRights.SUPERUSER;
         }
-        database = Privilege.CREATE.bit();
+        general = RequiredRights.CREATE;
       } else if (!name.isEmpty()) {
         add(tables, name, Privilege.SELECT.bit());
       }
@@ -271,19 +280,29 @@ final class AccessSchema implements AutoCloseable {
       }
       tables.merge(name, changes, (a, b) -> a | b);
     }
-    return new RequiredRights(tables, database);
+    List<RequiredRights> all = new ArrayList<>(List.of(general));
+    tables.forEach((table, rights) -> all.add(RequiredRights.toUse(table, rights)));
+    boolean writes = !program.writtenRoots().isEmpty();
+    all.add(
+        new CounterRights(new Words(shape.sql(), shape.tokens())).required(writes ? changes : 0));
+    return RequiredRights.all(all);
   }
 
+  /**
+   * Every insert of a serial key uses the counters, so only the text tells who needs rights on
+   * them. Only a translation can name postings, and only beside their table.
+   */
   private static void add(Map<String, Integer> tables, String name, int right) {
-    if (!FREE.contains(name)) {
+    if (!FREE.contains(name)
+        && !name.equals(CounterUpdate.TABLE)
+        && !name.startsWith(InternalTables.POSTINGS_PREFIX)) {
       tables.merge(name, right, (a, b) -> a | b);
     }
   }
 
   /**
    * Returns, as a bit set, the privileges that a write statement needs on the table that it
-   * changes. UPDATE and DELETE also need the SELECT privilege, because their outcome reveals
-   * information about the table's rows.
+   * changes. UPDATE and DELETE also need SELECT if their outcome depends on the table's columns.
    */
   private static int changes(StatementShape shape) {
     String verb = shape.word(shape.verb());
@@ -293,8 +312,8 @@ final class AccessSchema implements AutoCloseable {
                 && shape.word(shape.verb() + 2).equals("REPLACE"));
     int rights = replaces ? Privilege.DELETE.bit() : 0;
     switch (verb) {
-      case "UPDATE" -> rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
-      case "DELETE" -> rights |= Privilege.DELETE.bit() | Privilege.SELECT.bit();
+      case "UPDATE" -> rights |= Privilege.UPDATE.bit() | toSearch(shape);
+      case "DELETE" -> rights |= Privilege.DELETE.bit() | toSearch(shape);
       default -> rights |= Privilege.INSERT.bit();
     }
     for (int i = shape.verb(); i < shape.tokens().size(); i++) {
@@ -305,6 +324,19 @@ final class AccessSchema implements AutoCloseable {
       }
     }
     return rights;
+  }
+
+  private static int toSearch(StatementShape shape) {
+    boolean isBlind =
+        SqlParser.tryParse(shape.sql()) instanceof StatementTree.SearchedChange change
+            && change.from().isEmpty()
+            && Stream.concat(
+                    change.clauses().stream(),
+                    change.assignments().stream().map(StatementTree.Assignment::value))
+                .noneMatch(value ->
+                    value.contains(
+                        node -> node.form() == Expression.Form.COLUMN || node.query() != null));
+    return isBlind ? 0 : Privilege.SELECT.bit();
   }
 
   private String nameOf(int root) {
@@ -385,6 +417,8 @@ final class AccessSchema implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    copy.close();
+    if (copy != null) {
+      copy.close();
+    }
   }
 }

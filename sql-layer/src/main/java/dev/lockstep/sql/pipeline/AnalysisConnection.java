@@ -189,7 +189,9 @@ final class AnalysisConnection implements AutoCloseable {
 
   RequiredRights required(AnalyzedStatement statement) throws SQLException {
     if (accessSchema == null) {
-      accessSchema = AccessSchema.of(connection);
+      accessSchema =
+          new AccessSchema(
+              new StatementCompiler(schemas.catalog(connection, ClientOptions.DEFAULT), warnings));
     }
     return accessSchema.required(statement);
   }

@@ -91,7 +91,10 @@ record Fact<T>(String name, String scope, boolean outlivesSchema, Weigher<T> wei
    */
   private static long weighAnalysis(Analysis analysis) {
     return analysis.statements().stream()
-            .anyMatch(each -> each.access() != null || RoleList.isGuard(each.sql()))
+            .anyMatch(each ->
+                each.access() != null
+                    || RoleList.isGuard(each.sql())
+                    || ScriptSchema.isSkippedWithoutUsers(each))
         ? UNCACHED
         : analysis.statements().stream().mapToLong(Fact::weighColumns).sum();
   }
@@ -116,7 +119,7 @@ record Fact<T>(String name, String scope, boolean outlivesSchema, Weigher<T> wei
   private static long weighRights(String sql, RequiredRights rights) {
     return AccessTable.isChange(sql) || DatabaseSettings.isChange(sql)
         ? UNCACHED
-        : NAME_CHARACTERS * rights.tables().size();
+        : NAME_CHARACTERS * rights.demands().size();
   }
 
   private static long weighRanges(String sql, StatementRanges ranges) {

@@ -5,8 +5,6 @@ import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.temporary.TemporarySchema;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.stored.AccessTable;
-import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,34 +34,6 @@ final class SchemaSteps implements SchemaChanges.Steps {
   public void addVerbatim(String sql) {
     schema.addVerbatim(sql);
     statements.addAll(schema.takeStatements());
-  }
-
-  @Override
-  public void copyGrants(String name, String newName) {
-    GrantScope from = GrantScope.named(name);
-    GrantScope to = GrantScope.named(newName);
-    String object =
-        "iif(kind <> 'table', %s, replace(object, %s, %s))"
-            .formatted(
-                Words.string(to.schema()), Words.string(from.prefix()), Words.string(to.prefix()));
-    changeGrants(
-        ("INSERT OR ABORT INTO %s (grantee, kind, object, rights) SELECT grantee, kind, %s, rights"
-                + " FROM %1$s WHERE %s ON CONFLICT DO UPDATE SET rights = rights | excluded.rights")
-            .formatted(AccessTable.TABLE, object, from.rowsOnAnyOrNew()));
-  }
-
-  @Override
-  public void revokeGrants(String name) {
-    changeGrants(
-        "UPDATE OR ABORT %s SET rights = 0 WHERE %s"
-            .formatted(AccessTable.TABLE, GrantScope.named(name).rowsOnAnyOrNew()));
-  }
-
-  /**
-   * With OR ABORT, replicas do not take this for a change of users, which needs an administrator.
-   */
-  private void changeGrants(String sql) {
-    statements.add(AnalyzedStatement.ofDefinition(sql));
   }
 
   @Override

@@ -5,11 +5,13 @@ import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.ddl.dependency.Workspace;
+import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.ddl.source.CatalogChanges;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
+import dev.lockstep.sql.pipeline.statement.AccessChange;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.fold.DefinitionFolding;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
@@ -43,6 +45,9 @@ import java.util.Objects;
  * SchemaCopy}, but only once somebody asks for its effect.
  */
 final class ScriptSchema implements Workspace, AutoCloseable {
+  private static final String WITHOUT_USERS =
+      "owners and rights are ignored, because the database has no users";
+
   private final Connection connection;
   private final StatementCompiler present;
   private final Cancellation cancellation;
@@ -221,7 +226,21 @@ final class ScriptSchema implements Workspace, AutoCloseable {
       return compileApart(sql);
     }
     catchUp();
-    return copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
+    List<AnalyzedStatement> translation = copy == null ? present.analyze(sql) : analyzeOnCopy(sql);
+    return isIdle(translation.getFirst())
+        ? new Hints("", List.of(WITHOUT_USERS)).addedTo(List.of())
+        : translation;
+  }
+
+  private boolean isIdle(AnalyzedStatement statement) throws SQLException {
+    return statement.access() != null
+        && statement.access().traits().contains(AccessChange.Trait.IDLE_WITHOUT_USERS)
+        && accessChanges.stream().allMatch(each -> each.access().user() == null)
+        && RoleList.read(connection).isEmpty();
+  }
+
+  static boolean isSkippedWithoutUsers(AnalyzedStatement statement) {
+    return statement.mode().warnings().contains(WITHOUT_USERS);
   }
 
   private List<AnalyzedStatement> compileApart(String definition)
@@ -278,7 +297,7 @@ final class ScriptSchema implements Workspace, AutoCloseable {
         : table.called();
   }
 
-  private ClientOptions options() {
+  ClientOptions options() {
     return present.mode().catalog().options();
   }
 

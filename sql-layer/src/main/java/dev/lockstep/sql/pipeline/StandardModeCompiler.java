@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.bind.describe.Descriptions;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
@@ -10,12 +11,16 @@ import dev.lockstep.sql.ddl.plan.NextValues;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.bytecode.TableNames;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.CallerView;
 import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.routine.fold.DefinitionFolding;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.LateDefaults;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
+import dev.lockstep.sql.routine.trigger.DerivedRights;
+import dev.lockstep.sql.routine.trigger.TableChange;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.FurtherSchemas;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -24,6 +29,9 @@ import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Takes a statement of the standard mode through the pipeline: parse, fold functions, expand,
@@ -121,15 +129,40 @@ final class StandardModeCompiler {
       AnalyzedStatement lowered =
           UtcDefinitions.addWarnings(
               new Lowering(compiler).ofStatement(statement), statement.tree(), compiler);
-      AnalyzedStatement folded = withTriggers(written.tree(), lowered);
+      TriggerFolding triggers = new TriggerFolding(catalog, expansion, functions.rights());
+      AnalyzedStatement folded = withTriggers(written.tree(), lowered, triggers);
+      DerivedRights.collect(written.tree().explained(), triggers);
       checkMaterializedViews(folded);
       return List.of(
-          functions.hasFolded() || !folded.sql().equals(lowered.sql())
-              ? folded.withCallerView(functions.callerView(written, lowered.sql()))
+          functions.hasFolded()
+                  || !folded.sql().equals(lowered.sql())
+                  || !functions.rights().isEmpty()
+              ? folded.withCallerView(callerView(functions, written, lowered.sql(), folded.sql()))
               : folded);
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
     }
+  }
+
+  private CallerView callerView(
+      FunctionFolding functions, ParsedStatement written, String lowered, String folded)
+      throws StatementException, SQLException {
+    String own = functions.withoutDefiners(written, lowered);
+    Set<String> sequences = new TreeSet<>();
+    if (functions.rights().draws()) {
+      sequences.addAll(drawnBy(folded));
+      sequences.removeAll(drawnBy(own));
+      // Folding has spelled out the defaults of the table, whose sequences need no right.
+      for (TableChange change : TableChange.of(written.tree())) {
+        SchemaObject table = compiler.mode().catalog().schema().relation(change.table());
+        sequences.removeAll(table == null ? Set.of() : drawnBy(table.stored().sql()));
+      }
+    }
+    return new CallerView(own, functions.rights().required(sequences));
+  }
+
+  private static Set<String> drawnBy(String sql) {
+    return Objects.requireNonNullElse(NextValueFunction.calledBy(StatementShape.of(sql)), Set.of());
   }
 
   /** Only the bytecode shows all tables, including those behind views and SQLite's triggers. */
@@ -145,11 +178,10 @@ final class StandardModeCompiler {
     }
   }
 
-  private AnalyzedStatement withTriggers(StatementTree written, AnalyzedStatement lowered)
+  private AnalyzedStatement withTriggers(
+      StatementTree written, AnalyzedStatement lowered, TriggerFolding triggers)
       throws StatementException, SQLException {
-    String sql =
-        new TriggerFolding(compiler.mode().catalog(), new Expansion(compiler))
-            .fold(written, lowered.sql());
+    String sql = triggers.fold(written, lowered.sql());
     try {
       return sql.equals(lowered.sql())
           ? lowered

@@ -20,6 +20,7 @@ import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RowLock;
 import dev.lockstep.sql.routine.step.StepClient;
+import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
@@ -38,7 +39,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -177,6 +180,9 @@ public final class StatementAnalyzer implements AutoCloseable {
 
   /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
+    if (statement.access() != null) {
+      return null;
+    }
     return statement.program() == null
         ? shared.cache.get(Fact.RIGHTS, rightsKey(statement))
         : statement.program().required(this::requiredIfKnown);
@@ -194,6 +200,9 @@ public final class StatementAnalyzer implements AutoCloseable {
       // A program's text does not show with whose rights it runs, so only its parts are cached.
       return statement.program().<StatementException, SQLException>required(this::required);
     }
+    if (statement.access() != null && statement.callerView() == null) {
+      return statement.access().required();
+    }
     return find(
             shared.cache,
             Fact.RIGHTS,
@@ -210,10 +219,7 @@ public final class StatementAnalyzer implements AutoCloseable {
         : statement.sql() + '\0' + statement.callerView();
   }
 
-  /**
-   * Whether the SQL contains DDL. Looks only at keywords, so that an unauthorized user can be
-   * rejected before the SQL is analysed.
-   */
+  /** Whether the SQL contains DDL. Looks only at keywords. */
   public static boolean defines(String sql) {
     for (String piece : StatementSplitter.split(sql)) {
       StatementShape shape = StatementShape.of(piece);
@@ -517,19 +523,23 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Returns the privileges that the statement requires under the schema of the reader's snapshot.
-   *
-   * @param schemaVersion the schema version of that snapshot
+   * Returns the roles, and the rights that statements need, as a connection sees them. The caller
+   * must have exclusive use of it.
    */
-  public RequiredRights requiredIn(
-      SqliteReader reader, int schemaVersion, AnalyzedStatement statement)
-      throws StatementException, SQLException {
-    if (shared.cache.schemaVersion() == schemaVersion || reader.showsSystem()) {
-      return required(statement);
+  public RightsFacts rightsOn(Connection connection, List<AnalyzedStatement> statements)
+      throws SQLException {
+    Map<AnalyzedStatement, RequiredRights> required = new IdentityHashMap<>();
+    try (AccessSchema schema = new AccessSchema(in(ClientOptions.DEFAULT).compilerOn(connection))) {
+      for (AnalyzedStatement statement : statements) {
+        required.put(statement, schema.required(statement));
+      }
     }
-    try (AccessSchema schema = AccessSchema.of(reader.connection())) {
-      return schema.required(statement);
-    }
+    return new RightsFacts(AccessList.read(connection), required);
+  }
+
+  /** Whether the session's user has only the rights on some objects. */
+  public boolean isLimited() {
+    return options.isLimited();
   }
 
   /**

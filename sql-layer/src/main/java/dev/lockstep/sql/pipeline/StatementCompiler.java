@@ -117,7 +117,7 @@ public final class StatementCompiler {
     } else if (ExplainLockstep.isMeantBy(shape)) {
       return List.of(new ExplainLockstep(connection, this, sqlite.virtualTables()).analyze(shape));
     } else if (AccessStatements.isMeantBy(shape)) {
-      return guarded(mode.withSwitch(AccessStatements.analyze(connection, mode.catalog(), shape)));
+      return guarded(mode.withSwitch(AccessStatements.analyze(mode.catalog(), shape)));
     } else if (FeedStatement.isMeantBy(sql)) {
       TextRules.check(shape);
       FeedStatement.parse(sql);

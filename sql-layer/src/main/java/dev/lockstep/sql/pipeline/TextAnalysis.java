@@ -13,6 +13,8 @@ import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.temporary.TemporarySchema;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.CallerView;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.block.Script;
 import dev.lockstep.sql.routine.procedure.Stepwise;
@@ -124,7 +126,7 @@ public final class TextAnalysis implements AutoCloseable {
       String sql, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
     try (TextAnalysis analysis = new TextAnalysis(connection, present, Cancellation.ENDLESS)) {
-      List<AnalyzedStatement> onSchemas = analysis.onSchemas(sql);
+      List<AnalyzedStatement> onSchemas = analysis.onSchemas(sql, null);
       return onSchemas == null ? analysis.next(sql, true) : onSchemas;
     }
   }
@@ -169,6 +171,9 @@ public final class TextAnalysis implements AutoCloseable {
         piece = Migration.objectIn(piece) == null ? normalized(piece) : piece;
         boolean endsRequest = isLast && i == pieces.size() - 1;
         Routine block = schema.isStandard() ? UnrolledBlock.blockIn(piece) : null;
+        if (block != null && schema.options().isLimited()) {
+          throw Stepwise.needed();
+        }
         List<Piece> translated =
             block == null
                 ? List.of(piece(piece, endsRequest))
@@ -176,6 +181,9 @@ public final class TextAnalysis implements AutoCloseable {
         for (Piece each : translated) {
           if ((block != null || !endsRequest)
               && each.statements().stream().anyMatch(AnalyzedStatement::needsSteps)) {
+            throw Stepwise.needed();
+          }
+          if (!endsRequest && needsOwnStep(each)) {
             throw Stepwise.needed();
           }
           statements.addAll(each.statements());
@@ -203,11 +211,21 @@ public final class TextAnalysis implements AutoCloseable {
         textUpdates);
   }
 
+  /** The rights of a limited user must be checked in the state that each statement sees. */
+  private boolean needsOwnStep(Piece piece) {
+    return schema.options().isLimited()
+        && schema.isStandard()
+        && piece.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL);
+  }
+
   /** Translates the next statement, which is {@link #normalized}. */
   Piece piece(String sql, boolean isLast) throws StatementException, SQLException {
     ObjectId outdated = Migration.objectIn(sql);
-    List<AnalyzedStatement> statements = outdated == null ? onSchemas(sql) : migration(outdated);
-    statements = statements == null ? onObjects(sql, isLast) : statements;
+    RequiredRights rights = outdated == null ? CommandRights.of(sql, schema) : null;
+    List<AnalyzedStatement> statements =
+        outdated == null ? onSchemas(sql, rights) : migration(outdated);
+    statements = statements == null ? onObjects(sql, isLast, rights) : statements;
+    statements = new FollowingRights(schema, definitions.isEmpty(), isLast).around(sql, statements);
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
     }
@@ -225,34 +243,45 @@ public final class TextAnalysis implements AutoCloseable {
     return schema.takeStatements();
   }
 
-  private static boolean isDrop(AnalyzedStatement statement) {
+  static boolean isDrop(AnalyzedStatement statement) {
     return statement.kind() == StatementKind.DDL
         && StatementShape.of(statement.sql()).word(0).equals("DROP");
   }
 
   /** Returns null unless the statement changes the schemas, or the schema of an object. */
-  private List<AnalyzedStatement> onSchemas(String sql) throws StatementException, SQLException {
+  private List<AnalyzedStatement> onSchemas(String sql, RequiredRights rights)
+      throws StatementException, SQLException {
     Utility.OnSchemas command = schema.isStandard() ? SchemaChanges.commandIn(sql) : null;
     if (command == null) {
       return null;
     }
-    SchemaSteps steps = new SchemaSteps(schema, step -> onObjects(step, false));
+    SchemaSteps steps = new SchemaSteps(schema, step -> onObjects(step, false, rights));
     new SchemaChanges(schema, schema.namespace(), steps).carryOut(command);
-    return steps.statements();
+    return requiring(rights, steps.statements(), true);
   }
 
-  private List<AnalyzedStatement> onObjects(String sql, boolean isLast)
+  private List<AnalyzedStatement> onObjects(String sql, boolean isLast, RequiredRights rights)
       throws StatementException, SQLException {
-    RenamedGrants grants = RenamedGrants.of(sql, schema);
     List<AnalyzedStatement> statements =
-        new ArrayList<>(temporary.translate(sql, plain -> next(plain, isLast)));
-    if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DML)) {
-      statements = schema.calls().withTriggers(sql, statements);
-    }
-    if (grants != null) {
-      statements.add(grants.copy());
-    }
-    return statements;
+        requiring(rights, temporary.translate(sql, plain -> next(plain, isLast)), false);
+    return statements.stream().anyMatch(each -> each.kind() == StatementKind.DML)
+        ? schema.calls().withTriggers(sql, statements)
+        : statements;
+  }
+
+  /**
+   * Lets the writing steps of a statement need its rights, unless these are null.
+   *
+   * @param includesGrants whether that also holds for steps that change rights
+   */
+  private static List<AnalyzedStatement> requiring(
+      RequiredRights rights, List<AnalyzedStatement> steps, boolean includesGrants) {
+    return steps.stream()
+        .map(step ->
+            rights != null && step.writes() && (includesGrants || step.access() == null)
+                ? step.withCallerView(new CallerView("", rights))
+                : step)
+        .toList();
   }
 
   ScriptSchema schema() {

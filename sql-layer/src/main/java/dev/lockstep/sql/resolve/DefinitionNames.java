@@ -11,6 +11,7 @@ import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.RightsCommand;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TypeAction;
 import dev.lockstep.sql.syntax.TypeName;
@@ -243,14 +244,22 @@ final class DefinitionNames extends QueryNames {
   }
 
   private void access(AccessCommand command) throws StatementException {
-    if (command instanceof AccessCommand.InSchemas inner) {
+    if (command instanceof AccessCommand.InPart inner) {
       access(inner.command());
-    } else if (command instanceof AccessCommand.InPart inner) {
-      access(inner.command());
-    } else if (command instanceof AccessCommand.TableRights rights) {
-      relations(rights.tables());
-    } else if (command instanceof AccessCommand.SequenceRights rights) {
-      relations(rights.sequences());
+    } else if (command instanceof RightsCommand.OnObjects rights) {
+      for (ObjectName name : rights.names()) {
+        securable(rights.subject(), name);
+      }
+    } else if (command instanceof RightsCommand.SetOwner owner) {
+      securable(owner.subject(), owner.name());
+    }
+  }
+
+  private void securable(RightsCommand.Subject subject, ObjectName name) throws StatementException {
+    switch (subject) {
+      case TABLE, SEQUENCE -> relation(name);
+      case TYPE -> names.use(names.in(name.span()), Space.TYPE);
+      case ROUTINE, SCHEMA, DATABASE -> {}
     }
   }
 

@@ -182,7 +182,7 @@ public final class FirstFormat {
   /** A sequence can have limits. */
   public static final int SEQUENCE_LIMITS = 6;
 
-  /** Replicas grant the default privileges on each new table, view and sequence. */
+  /** Replicas grant default privileges. From {@link #OWNERS} on, that is part of ownership. */
   public static final int DEFAULT_PRIVILEGES = 6;
 
   /** Indexes can be built in steps. */
@@ -240,6 +240,9 @@ public final class FirstFormat {
 
   /** A commit can list the rows that its transaction has written. */
   public static final int LISTED_ROWS = 7;
+
+  /** Objects have owners, and replicas keep rights with their objects. */
+  public static final int OWNERS = 7;
 
   private FirstFormat() {}
 }

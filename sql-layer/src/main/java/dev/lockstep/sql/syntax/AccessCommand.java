@@ -12,12 +12,9 @@ public sealed interface AccessCommand extends StatementTree
         AccessCommand.DropUser,
         AccessCommand.Membership,
         AccessCommand.CreateRight,
-        AccessCommand.TableRights,
-        AccessCommand.SequenceRights,
-        AccessCommand.DefaultRights,
         AccessCommand.InPart,
-        AccessCommand.InSchemas,
         AccessCommand.Setting,
+        RightsCommand,
         DatabaseCommand {
   /** CREATE USER or CREATE ROLE. */
   record CreateUser(boolean ifNotExists, String name, UserOptions options)
@@ -30,7 +27,7 @@ public sealed interface AccessCommand extends StatementTree
    * The attributes of a user.
    *
    * @param superuser null if the statement says neither SUPERUSER nor NOSUPERUSER
-   * @param login null if it says neither LOGIN nor NOLOGIN
+   * @param login null if it says neither LOGIN nor NOLOGIN, except that a new ROLE has no login
    * @param setsPassword also true for PASSWORD NULL
    * @param roles those after IN ROLE
    */
@@ -53,34 +50,11 @@ public sealed interface AccessCommand extends StatementTree
   record Membership(boolean grants, List<String> roles, List<String> grantees)
       implements AccessCommand {}
 
-  /**
-   * GRANT or REVOKE on the database or its schema.
-   *
-   * @param hasCreate whether it concerns CREATE, the only such right that not every user has
-   */
-  record CreateRight(boolean grants, boolean hasCreate, List<String> grantees)
-      implements AccessCommand {}
-
-  /** GRANT or REVOKE on tables. An empty list of privileges or tables stands for ALL. */
-  record TableRights(
-      boolean grants, List<String> privileges, List<ObjectName> tables, List<String> grantees)
-      implements AccessCommand {}
-
-  /** GRANT or REVOKE on sequences. An empty list of privileges or sequences stands for ALL. */
-  record SequenceRights(
-      boolean grants, List<String> privileges, List<ObjectName> sequences, List<String> grantees)
-      implements AccessCommand {}
-
-  /** ALTER DEFAULT PRIVILEGES, on tables or sequences. No privileges stand for ALL. */
-  record DefaultRights(
-      boolean grants, boolean onSequences, List<String> privileges, List<String> grantees)
-      implements AccessCommand {}
+  /** GRANT or REVOKE of the CREATE that names no object. */
+  record CreateRight(boolean grants, List<String> grantees) implements AccessCommand {}
 
   /** A command that gives fewer rights than its text asks for. */
   record InPart(AccessCommand command, List<String> warnings) implements AccessCommand {}
-
-  /** A command that names schemas, and would give or take rights in the only one. */
-  record InSchemas(AccessCommand command, List<String> schemas) implements AccessCommand {}
 
   /**
    * ALTER DATABASE SET, or RESET with the value {@link #DEFAULT}.

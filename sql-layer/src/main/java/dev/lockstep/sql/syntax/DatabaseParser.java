@@ -149,12 +149,10 @@ final class DatabaseParser {
       throw Refusal.of(
           SqlState.NOT_SUPPORTED,
           "a database has no default search path: add currentSchema to the connection's URL");
-    } else if (tokens.atAny("RENAME", "OWNER")) {
+    } else if (tokens.at("RENAME")) {
       throw Refusal.of(
           SqlState.NOT_SUPPORTED,
-          tokens.at("RENAME")
-              ? "a database cannot be renamed: copy it with 'lockstep restore --into'"
-              : "a database has no owner: connect to it and run CREATE USER");
+          "a database cannot be renamed: copy it with 'lockstep restore --into'");
     }
     throw Refusal.of(
         Refusal.SYNTAX,

@@ -23,7 +23,6 @@ public sealed interface Hint {
     LOGGING,
     NULLS_ORDER,
     OPERATOR_CLASS,
-    OWNER,
     REPLICA_IDENTITY,
     NO_ROW_SECURITY,
     STORAGE,

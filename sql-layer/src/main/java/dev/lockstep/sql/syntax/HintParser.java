@@ -170,9 +170,7 @@ final class HintParser {
     int name = tokens.peek(2).equals("IF") ? 4 : 2;
     int action = name + (tokens.peek(name + 1).equals(".") ? 3 : 1);
     return switch (tokens.peek(1)) {
-      case "VIEW" -> tokens.peek(action).equals("OWNER");
-      case "INDEX", "SEQUENCE" ->
-          Set.of("OWNER", "SET", "RESET", "ALTER").contains(tokens.peek(action));
+      case "INDEX", "SEQUENCE" -> Set.of("SET", "RESET", "ALTER").contains(tokens.peek(action));
       default -> false;
     };
   }
@@ -193,9 +191,7 @@ final class HintParser {
   }
 
   private Topic ofRelation() {
-    if (tokens.accept("OWNER", "TO")) {
-      return withOperand(Topic.OWNER);
-    } else if (tokens.accept("SET", "TABLESPACE")) {
+    if (tokens.accept("SET", "TABLESPACE")) {
       return withOperand(Topic.TABLESPACE);
     } else if (tokens.accept("SET", "LOGGED") || tokens.accept("SET", "UNLOGGED")) {
       return Topic.LOGGING;

@@ -140,8 +140,9 @@ public final class SqlParser {
   }
 
   private StatementTree unexplained() throws StatementException {
-    if (tokens.isExtended() && AccessParser.isNext(tokens)) {
-      return new AccessParser(tokens).command();
+    AccessCommand access = tokens.isExtended() ? AccessParser.commandAt(tokens) : null;
+    if (access != null) {
+      return access;
     } else if (tokens.atAny("CREATE", "ALTER", "DROP", "COMMENT")
         || (tokens.isStandardMode() && tokens.at("REFRESH", "MATERIALIZED"))) {
       return new DefinitionParser(tokens, queries).definition();

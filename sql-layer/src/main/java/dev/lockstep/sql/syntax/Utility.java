@@ -14,7 +14,6 @@ public sealed interface Utility {
     CHANGE_EXTENSION,
     CLUSTER,
     COMMENT,
-    GRANT_USAGE,
     SET_ISOLATION,
     SET_OWNER,
     STATISTICS
@@ -40,8 +39,12 @@ public sealed interface Utility {
   /** ALTER DATABASE SET default_collation. */
   record DefaultCollation(String name) implements Utility {}
 
-  /** CREATE SCHEMA without elements. A name without quotes is in lower case. */
-  record CreateSchema(boolean ifNotExists, String name) implements OnSchemas {}
+  /**
+   * CREATE SCHEMA without elements. A name without quotes is in lower case.
+   *
+   * @param owner the role after AUTHORIZATION as it is written, or null
+   */
+  record CreateSchema(boolean ifNotExists, String name, String owner) implements OnSchemas {}
 
   /** DROP SCHEMA. */
   record DropSchema(boolean ifExists, List<String> names, boolean cascades) implements OnSchemas {}

@@ -66,8 +66,6 @@ final class UtilityParser {
           case "ALTER" -> alter();
           case "DROP" -> drop();
           case "COMMENT" -> tokens.accept("ON") ? comment() : null;
-          case "GRANT" ->
-              withRest(tokens.accept("USAGE", "ON", "SCHEMA", "PUBLIC", "TO"), Plain.GRANT_USAGE);
           case "LOCK" -> lock();
           case "CLUSTER" -> cluster();
           case "REINDEX" -> reindex();
@@ -93,14 +91,16 @@ final class UtilityParser {
       return name == null ? null : new Utility.CreateExtension(name);
     } else if (tokens.accept("SCHEMA")) {
       boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
+      ObjectName name = tokens.at("AUTHORIZATION") && tokens.type(1) != null ? null : operand();
+      ObjectName owner = tokens.accept("AUTHORIZATION") ? operand() : name;
       // Without a name, the schema has that of its owner.
-      tokens.skip(tokens.at("AUTHORIZATION") && tokens.type(1) != null ? 1 : 0);
-      ObjectName name = operand();
-      return name == null
-              || name.schema() != null
-              || (tokens.accept("AUTHORIZATION") && operand() == null)
+      ObjectName schema = name == null ? owner : name;
+      return owner == null || schema.schema() != null
           ? null
-          : new Utility.CreateSchema(ifNotExists, folded(name));
+          : new Utility.CreateSchema(
+              ifNotExists,
+              folded(schema),
+              owner.equals(name) ? null : owner.span().in(tokens.sql()));
     }
     return withRest(tokens.accept("STATISTICS"), Plain.STATISTICS);
   }
@@ -121,7 +121,7 @@ final class UtilityParser {
       boolean updates = operand() != null && tokens.accept("UPDATE");
       skipRest();
       return updates ? Plain.CHANGE_EXTENSION : null;
-    } else if (tokens.acceptAny("SCHEMA", "DATABASE", "TYPE", "DOMAIN", "COLLATION")) {
+    } else if (tokens.accept("COLLATION")) {
       return operand() != null && tokens.accept("OWNER", "TO") && operand() != null
           ? Plain.SET_OWNER
           : null;

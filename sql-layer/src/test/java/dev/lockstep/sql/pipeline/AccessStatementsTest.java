@@ -3,8 +3,11 @@ package dev.lockstep.sql.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
@@ -102,12 +105,13 @@ class AccessStatementsTest {
     run("CREATE USER IF NOT EXISTS ann");
     run("GRANT SELECT, INSERT ON TABLE Orders, main.items TO ann, \"Two Words\"");
     run("GRANT UPDATE ON orders TO ann");
-    run("GRANT CREATE ON DATABASE shop TO ann");
+    run("GRANT CREATE TO ann");
     run("GRANT \"Two Words\" TO ann");
     run("REVOKE SELECT ON orders FROM ann");
-    run("GRANT ALL ON ALL TABLES IN SCHEMA main TO PUBLIC");
+    run("GRANT SELECT ON ALL SEQUENCES IN SCHEMA main TO PUBLIC");
     assertThat(stored())
         .containsExactly(
+            "Two Words|nologin||0|",
             "Two Words|table|items|3|null",
             "Two Words|table|orders|3|null",
             "Two Words|user||0|null",
@@ -116,7 +120,7 @@ class AccessStatementsTest {
             "ann|table|items|3|null",
             "ann|table|orders|6|null",
             "ann|user||32|hashed 4",
-            "public|database||15|null");
+            "public|database||0|null");
     run("ALTER USER ann NOSUPERUSER");
     run("ALTER USER ann PASSWORD 'x'");
     run("DROP ROLE \"Two Words\"");
@@ -131,23 +135,13 @@ class AccessStatementsTest {
   }
 
   @Test
-  void rightsOnAllTablesAreNotTakenAwayFromOne() throws Exception {
+  void rightsOnAllTablesCanBeTakenAwayFromOne() throws Exception {
     run("CREATE USER ann");
-    run("CREATE ROLE readers");
-    run("CREATE ROLE people");
-    run("GRANT readers TO people");
-    run("GRANT people TO ann");
-    for (String holder : List.of("ann", "readers", "PUBLIC")) {
-      run("GRANT SELECT ON ALL TABLES TO " + holder);
-      assertThatThrownBy(() -> run("REVOKE ALL ON orders FROM ann"))
-          .as(holder)
-          .isInstanceOfSatisfying(
-              SQLException.class,
-              e -> assertThat(SqlErrors.classify(e).error().sqlState()).isEqualTo("55000"));
-      run("REVOKE INSERT ON orders FROM ann");
-      run("REVOKE SELECT ON ALL TABLES FROM " + holder);
-      run("REVOKE ALL ON orders FROM ann");
-    }
+    run("GRANT SELECT ON ALL TABLES TO ann");
+    run("REVOKE ALL ON orders FROM ann");
+    assertThat(stored())
+        .contains("ann|database||1|null", "ann|table|log|1|null", "ann|table|orders|0|null")
+        .noneMatch(row -> row.contains("sqlite_"));
   }
 
   @Test
@@ -214,8 +208,8 @@ class AccessStatementsTest {
         "SELECT * FROM orders                               | orders=1",
         "SELECT count(*) FROM child                         | child=1",
         "SELECT max(o) FROM child INDEXED BY by_o           | child=1",
-        "SELECT * FROM items                                | items=1",
-        "SELECT (SELECT x FROM log) FROM items              | items=1,log=1",
+        "SELECT * FROM items                                | items=1,items>orders=1",
+        "SELECT (SELECT x FROM log) FROM items              | items=1,items>orders=1,log=1",
         "WITH log AS (SELECT 1) SELECT * FROM log           | ",
         "INSERT INTO orders(item) VALUES ('a')              | orders=2",
         "INSERT INTO child VALUES (1)                       | child=2",
@@ -226,18 +220,25 @@ class AccessStatementsTest {
         "INSERT INTO orders(item) VALUES (1) RETURNING id   | orders=3",
         "INSERT INTO orders VALUES (1, 1) ON CONFLICT DO NOTHING | orders=2",
         "INSERT INTO orders VALUES (1, 1) ON CONFLICT DO UPDATE SET item = 2 | orders=7",
-        "UPDATE orders SET item = 1                         | orders=5",
+        "UPDATE orders SET item = 1                         | orders=4",
+        "UPDATE orders SET item = id                        | orders=5",
         "UPDATE orders SET item = x FROM log                | log=1,orders=5",
-        "DELETE FROM orders                                 | orders=9",
-        "DELETE FROM log                                    | log=9",
+        "DELETE FROM orders                                 | orders=8",
+        "DELETE FROM orders WHERE id = 1                    | orders=9",
+        "DELETE FROM log                                    | log=8",
         "SELECT * FROM words WHERE words MATCH 'a'          | words=1",
         "INSERT INTO words VALUES ('a')                     | words=2",
-        "SELECT * FROM words_content                        | words_content=1",
+        "SELECT * FROM words_content                        | words=1",
         "SELECT * FROM json_each('[]')                      | ",
         "SELECT * FROM sqlite_schema, pragma_table_info('log') | ",
         "EXPLAIN QUERY PLAN SELECT * FROM log               | log=1",
-        "EXPLAIN LOCKSTEP DELETE FROM log                   | log=9",
-        "UPDATE sqlite_sequence SET seq = 1                 | sqlite_sequence=5",
+        "EXPLAIN LOCKSTEP DELETE FROM log                   | log=8",
+        "UPDATE sqlite_sequence SET seq = 1                 | sqlite_sequence=4",
+        "SELECT * FROM sqlite_sequence                      | sqlite_sequence=1",
+        "SELECT * FROM log, 'sqlite_sequence'               | log=1,sqlite_sequence=1",
+        "SELECT seq FROM sqlite_sequence WHERE name = 'log' | log=1",
+        "SELECT seq FROM sqlite_sequence WHERE name = 'log' OR 1 | sqlite_sequence=1",
+        "DELETE FROM sqlite_sequence WHERE name = 'orders'  | orders=4",
         "CREATE VIEW w AS SELECT 1                          | *16",
         "ANALYZE                                            | *16",
         "PRAGMA user_version = 2                            | *16",
@@ -251,10 +252,10 @@ class AccessStatementsTest {
         "SELECT * FROM pragma_database_list                 | *32",
         "SELECT 1 FROM 'pragma_database_list' WHERE file > ''   | *32",
         "SELECT * FROM lockstep.nodes, log                  | log=1",
-        "SELECT * FROM lockstep.nodes, items                | items=1",
-        "EXPLAIN SELECT * FROM lockstep.nodes, items        | items=1",
+        "SELECT * FROM lockstep.nodes, items                | items=1,items>orders=1",
+        "EXPLAIN SELECT * FROM lockstep.nodes, items        | items=1,items>orders=1",
         "SELECT * FROM lockstep.statements                  | *32",
-        "GRANT SELECT ON log TO public                      | *16",
+        "GRANT SELECT ON log TO public                      | log=16384",
         "SAVEPOINT a                                        | ",
         "INSERT INTO log VALUES (nextval('public.\"Seq\"'))  | log=2,seq=128",
         "INSERT INTO log VALUES (NEXT VALUE FOR seq)        | log=2,seq=128",
@@ -265,11 +266,16 @@ class AccessStatementsTest {
   void eachStatementNeedsWhatItNames(String sql, String rights) throws Exception {
     RequiredRights required = analyzer.required(analyze(sql));
     List<String> found = new ArrayList<>();
-    required.tables().forEach((table, set) -> found.add(table + "=" + set));
-    found.sort(null);
-    if (required.database() != 0) {
-      found.add("*" + required.database());
+    for (RequiredRights.Demand demand : required.demands()) {
+      String actor = demand.actor().equals(Actor.CALLER) ? "" : demand.actor().ownerOf() + ">";
+      if (demand.need() instanceof Need.General general) {
+        found.add("*" + general.privilege().bit());
+      } else if (demand.need() instanceof Need.OnObject need
+          && !need.id().equals(Securable.PUBLIC_SCHEMA)) {
+        found.add(actor + need.id() + "=" + need.privileges());
+      }
     }
+    found.sort(null);
     assertThat(String.join(",", found)).isEqualTo(rights == null ? "" : rights);
   }
 }

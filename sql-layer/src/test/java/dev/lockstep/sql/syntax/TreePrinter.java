@@ -730,16 +730,29 @@ final class TreePrinter {
         AccessCommand.Membership.class,
         n -> grant(n.grants(), n.grantees(), names("%s", n.roles())));
     add(AccessCommand.CreateRight.class, n -> grant(n.grants(), n.grantees(), "CREATE"));
-    add(AccessCommand.InSchemas.class, n -> join(n.command()));
     add(
-        AccessCommand.TableRights.class,
+        RightsCommand.OnObjects.class,
         n ->
             grant(
                 n.grants(),
                 n.grantees(),
-                n.privileges().isEmpty() ? "ALL" : n.privileges(),
+                privileges(n.privileges()),
                 "ON",
-                n.tables().isEmpty() ? "ALL TABLES" : n.tables()));
+                n.subject().name(),
+                n.names()));
+    add(
+        RightsCommand.OnAll.class,
+        n ->
+            grant(
+                n.grants(),
+                n.grantees(),
+                privileges(n.privileges()),
+                "ON ALL " + n.subject() + "S",
+                names("IN SCHEMA %s", n.schemas())));
+  }
+
+  private static Object privileges(List<String> privileges) {
+    return privileges.isEmpty() ? "ALL" : privileges;
   }
 
   private String grant(boolean grants, List<String> grantees, Object... rights) {

@@ -6,6 +6,9 @@ import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.StoredHistory;
+import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.RestoredRights;
 import dev.lockstep.sql.runtime.connection.Connections;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.feed.FeedStorage;
@@ -21,8 +24,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
@@ -101,17 +106,27 @@ public final class RestoredState {
   /** Keeps the running database's administrators, and the users whom the backup does not know. */
   private static void keepUsers(Connection running, Users users, SqliteWriter restored)
       throws SQLException {
-    for (String name : users.entries().stream().map(Users.Entry::grantee).distinct().toList()) {
+    boolean hasOwners = StateConnection.readFormat(running) >= FirstFormat.OWNERS;
+    String rows = hasOwners ? " AND kind <> '" + AccessRow.ON_OBJECT + "'" : "";
+    Set<String> unknown = new HashSet<>();
+    for (String name :
+        AccessRow.readAll(running).stream().map(AccessRow::grantee).distinct().toList()) {
       boolean administers = users.rightsOf(name) != null && users.rightsOf(name).isSuperuser();
+      if (!hasGrantee(restored, name)) {
+        unknown.add(name);
+      }
       // The rows without a grantee describe the database itself.
-      if (administers || name.isEmpty() || !hasGrantee(restored, name)) {
+      if (administers || name.isEmpty() || unknown.contains(name)) {
         try (PreparedStatement delete =
-            restored.connection().prepareStatement(AccessTable.DROP + "?")) {
+            restored.connection().prepareStatement(AccessTable.DROP + "?" + rows)) {
           delete.setString(1, name);
           delete.execute();
         }
-        copyRows(running, restored, AccessTable.TABLE, " WHERE grantee = ?", List.of(name));
+        copyRows(running, restored, AccessTable.TABLE, " WHERE grantee = ?" + rows, List.of(name));
       }
+    }
+    if (hasOwners) {
+      RestoredRights.merge(running, restored.connection(), unknown);
     }
   }
 

@@ -1,7 +1,9 @@
 package dev.lockstep.server.transaction.script;
 
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.error.StatementException;
 import java.sql.Connection;
@@ -65,7 +67,7 @@ public final class QuerySource {
     if (!isOutdated(schemaVersion)) {
       return latest;
     }
-    Translation there = translator.translate(texts -> analyze(texts, connection, schemaVersion));
+    Translation there = translator.translate(new Under(connection, schemaVersion));
     dependencies.noteTranslation(!latest.meansSameAs(there));
     return there;
   }
@@ -90,5 +92,28 @@ public final class QuerySource {
       }
     }
     return analyzer.analyzeBatchOn(connection, texts);
+  }
+
+  /** Analyzes under the schema of a connection. */
+  private final class Under implements Translation.Analyzer {
+    private final Connection connection;
+    private final int schemaVersion;
+
+    Under(Connection connection, int schemaVersion) {
+      this.connection = connection;
+      this.schemaVersion = schemaVersion;
+    }
+
+    @Override
+    public List<Analysis> analyze(List<String> texts) throws StatementException, SQLException {
+      return QuerySource.this.analyze(texts, connection, schemaVersion);
+    }
+
+    @Override
+    public RightsFacts ownRights(List<AnalyzedStatement> statements) throws SQLException {
+      return followsDefinition || analyzer.schemaVersion() != schemaVersion
+          ? analyzer.rightsOn(connection, statements)
+          : null;
+    }
   }
 }

@@ -2,7 +2,9 @@ package dev.lockstep.server.transaction.script;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.statement.Analysis;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.inverted.Candidates;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
@@ -30,6 +32,9 @@ public record Translation(List<StatementCall> calls, int traits, int guard, bool
   /** Analyses the texts of a request under one schema. */
   public interface Analyzer {
     List<Analysis> analyze(List<String> texts) throws StatementException, SQLException;
+
+    /** Returns the rights under that schema, or null if they are the committed ones. */
+    RightsFacts ownRights(List<AnalyzedStatement> statements) throws SQLException;
   }
 
   /** Translates a client's request, and checks the client's rights for the result. */

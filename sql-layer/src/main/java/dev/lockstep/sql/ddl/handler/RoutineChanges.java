@@ -29,7 +29,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Carries out the statements on functions and procedures. */
 final class RoutineChanges {
@@ -55,7 +54,6 @@ final class RoutineChanges {
     RoutineCommand command = RoutineCommandParser.parse(sql);
     if (command instanceof RoutineCommand.Create create) {
       create(create.routine(), create.orReplace());
-      warnOfInvoker(create.routine(), sql);
     } else if (command instanceof RoutineCommand.Drop drop) {
       drop(drop);
     } else if (command instanceof RoutineCommand.Rename rename) {
@@ -63,10 +61,10 @@ final class RoutineChanges {
     } else if (command instanceof RoutineCommand.Alter alter) {
       create(
           RoutineParser.routine(existing(alter.routine()).sql() + " " + alter.attributes()), true);
-      warnOfInvoker(existing(alter.routine()), sql);
     } else if (command instanceof RoutineCommand.SetOwner owner) {
-      existing(owner.routine());
-      patch.warn("OWNER TO is ignored: routines have no owners, and GRANT gives rights");
+      String view = Words.name(viewOf(existing(owner.routine())).name());
+      workspace.add(
+          workspace.compile("ALTER VIEW %s OWNER TO %s".formatted(view, role(owner.owner()))));
     } else if (command instanceof RoutineCommand.Comment comment) {
       store.put(viewOf(existing(comment.routine())).withComment(comment.text()));
     } else if (command instanceof RoutineCommand.Grant grant) {
@@ -75,14 +73,6 @@ final class RoutineChanges {
       return command != null && new TriggerChanges(patch, store).define(command);
     }
     return true;
-  }
-
-  private void warnOfInvoker(Routine routine, String sql) {
-    Words words = Words.of(sql);
-    if (routine.isTriggerFunction()
-        && words.contains(new Words.Range(0, words.size()), "SECURITY", "INVOKER")) {
-      patch.warn("SECURITY INVOKER is ignored: a trigger function runs with all rights");
-    }
   }
 
   /** Takes a view from a dump, in which the objects that it uses may come later. */
@@ -178,7 +168,7 @@ final class RoutineChanges {
 
   private void drop(RoutineCommand.Drop drop) throws StatementException, SQLException {
     for (Reference reference : drop.routines()) {
-      if (drop.ifExists() && find(reference) == null) {
+      if (drop.ifExists() && new RoutineReferences(store.catalog()).find(reference) == null) {
         patch.warn("nothing is dropped: there is no such routine as " + reference.name());
         continue;
       }
@@ -221,24 +211,9 @@ final class RoutineChanges {
 
   /** PUBLIC's right is stored with the routine, and the rights of users with those on tables. */
   private void grant(RoutineCommand.Grant grant) throws StatementException, SQLException {
-    String schema =
-        grant.schema().equals("main")
-            ? QualifiedName.PUBLIC
-            : workspace.model().schemaNamed(grant.schema());
-    if (schema == null) {
-      throw Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + grant.schema());
-    }
     List<RoutineView> views = new ArrayList<>();
-    for (Reference reference : grant.routines()) {
-      for (Routine routine :
-          reference.name() == null ? store.routines().all() : List.of(existing(reference))) {
-        boolean isMeant =
-            reference.name() != null
-                || SqlNames.same(QualifiedName.ofStored(routine.name()).schema(), schema);
-        if (isMeant && (reference.kind() == null || reference.kind() == routine.kind())) {
-          views.add(viewOf(routine));
-        }
-      }
+    for (Routine routine : new RoutineReferences(store.catalog()).of(grant)) {
+      views.add(viewOf(routine));
     }
     if (views.isEmpty()) {
       patch.doNothing();
@@ -251,48 +226,21 @@ final class RoutineChanges {
           String onView =
               grant.grants() ? "GRANT EXECUTE ON %s TO %s" : "REVOKE EXECUTE ON %s FROM %s";
           workspace.add(
-              workspace.compile(onView.formatted(Words.name(view.name()), Words.name(grantee))));
+              workspace.compile(onView.formatted(Words.name(view.name()), role(grantee))));
         }
       }
     }
+  }
+
+  private static String role(String name) {
+    return name.matches("current_(user|role)|session_user") ? name : SqlNames.quoted(name);
   }
 
   private RoutineView viewOf(Routine routine) throws StatementException, SQLException {
     return RoutineView.of(store.routines().objectOf(routine));
   }
 
-  private Routine find(Reference reference) throws StatementException, SQLException {
-    Catalog catalog = store.catalog();
-    List<Routine> found = new ArrayList<>();
-    for (Routine routine : catalog.routines().named(reference.name())) {
-      if (reference.parameters() == null
-          ? reference.kind() == null || reference.kind() == routine.kind()
-          : new Signatures(catalog).identifies(reference.parameters(), routine)) {
-        found.add(routine);
-      }
-    }
-    if (found.size() > 1) {
-      throw Refusal.of(
-          SqlState.AMBIGUOUS_FUNCTION,
-          "the name " + reference.name() + " is not unique; add the types of the parameters");
-    }
-    return found.isEmpty() ? null : found.get(0);
-  }
-
   private Routine existing(Reference reference) throws StatementException, SQLException {
-    Routine routine = find(reference);
-    String kind = SqlNames.lower(Objects.toString(reference.kind(), "routine"));
-    if (routine == null) {
-      throw Refusal.of(
-          SqlState.UNDEFINED_FUNCTION,
-          "no such "
-              + kind
-              + ": "
-              + reference.name()
-              + (reference.parameters() == null ? "" : " with these parameters"));
-    } else if (reference.kind() != null && reference.kind() != routine.kind()) {
-      throw Refusal.of(SqlState.WRONG_OBJECT_TYPE, routine.name() + " is not a " + kind);
-    }
-    return routine;
+    return new RoutineReferences(store.catalog()).existing(reference);
   }
 }

@@ -61,12 +61,6 @@ public final class SchemaChanges {
     /** Adds a statement of SQLite. */
     void addVerbatim(String sql);
 
-    /** Copies the grants on a schema and its objects to another name. */
-    void copyGrants(String schema, String newName);
-
-    /** Revokes all grants on a schema and its objects. */
-    void revokeGrants(String schema);
-
     void warn(String warning);
   }
 
@@ -97,7 +91,7 @@ public final class SchemaChanges {
 
   public void carryOut(Utility.OnSchemas command) throws StatementException, SQLException {
     switch (command) {
-      case Utility.CreateSchema create -> create(create.name(), create.ifNotExists());
+      case Utility.CreateSchema create -> create(create);
       case Utility.DropSchema drop -> drop(drop);
       case Utility.EmptySchema empty -> dropObjects(existing(empty.name()));
       case Utility.RenameSchema rename -> rename(rename);
@@ -131,6 +125,15 @@ public final class SchemaChanges {
 
   private static StatementException missing(String name) {
     return Refusal.of(SqlState.INVALID_SCHEMA_NAME, "there is no schema " + name);
+  }
+
+  private void create(Utility.CreateSchema create) throws StatementException, SQLException {
+    boolean isNew = workspace.model().schemaNamed(create.name()) == null;
+    create(create.name(), create.ifNotExists());
+    if (isNew && create.owner() != null) {
+      steps.define(
+          "ALTER SCHEMA %s OWNER TO %s".formatted(SqlNames.quoted(create.name()), create.owner()));
+    }
   }
 
   private void create(String name, boolean ifNotExists) throws StatementException, SQLException {
@@ -270,7 +273,6 @@ public final class SchemaChanges {
       steps.warn("the schema public is empty, and stays: every database has it");
     } else {
       steps.addVerbatim(model.relation(SchemaView.PREFIX + schema).drop());
-      steps.revokeGrants(schema);
     }
   }
 
@@ -285,7 +287,6 @@ public final class SchemaChanges {
     create(rename.newName(), false);
     new SchemaMove(workspace, steps, rename.newName()).ofAll(schema);
     renameInPaths(schema, rename.newName());
-    steps.copyGrants(schema, rename.newName());
     dropEmpty(schema);
     workspace
         .catalogChanges()

@@ -95,7 +95,6 @@ final class DefinitionHints {
       case NULLS_ORDER ->
           "NULLS FIRST or LAST is ignored in an index: queries still sort as they ask";
       case OPERATOR_CLASS -> "the operator class is ignored: the index has the order of its type";
-      case OWNER -> "OWNER TO is ignored: objects have no owners, and GRANT gives rights";
       case REPLICA_IDENTITY -> "REPLICA IDENTITY is ignored: CREATE FEED publishes changes";
       case NO_ROW_SECURITY -> "row security is always disabled";
       case STORAGE -> "storage parameters are ignored: SQLite lays out the pages";

@@ -82,9 +82,8 @@ record Utilities(String sql, Catalog catalog) {
           "no extension is changed or dropped: what Lockstep has of it is built in";
       case CLUSTER -> DefinitionHints.warning(Hint.Topic.CLUSTER);
       case COMMENT -> "the comment is discarded: only tables, views and columns keep one";
-      case GRANT_USAGE -> "USAGE is not granted: every user has it for the schema public";
       case SET_ISOLATION -> "the isolation level is ignored: transactions are serializable";
-      case SET_OWNER -> DefinitionHints.warning(Hint.Topic.OWNER);
+      case SET_OWNER -> "OWNER TO is ignored: a collation has no owner";
       case STATISTICS -> "extended statistics are ignored: ANALYZE measures the indexes";
     };
   }

@@ -107,7 +107,7 @@ public final class UnsupportedDefinitions extends TreeWalker<StatementException>
     } else if (action instanceof Alteration.AttachPartition) {
       throw refusal("ATTACH PARTITION", USE_ONE_TABLE);
     } else if (action instanceof Alteration.SetOwner) {
-      throw refusal("OWNER TO", "use GRANT");
+      throw refusal("OWNER TO beside other actions", "send it as a statement of its own");
     } else if (action instanceof Alteration.SetType set) {
       checkType(set.type());
     }

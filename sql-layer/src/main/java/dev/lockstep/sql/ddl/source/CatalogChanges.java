@@ -31,6 +31,11 @@ public final class CatalogChanges {
 
   private int version;
 
+  private final List<Rename> renames = new ArrayList<>();
+
+  /** The old and the new id of an object on which rights may be held. */
+  public record Rename(String from, String to) {}
+
   public CatalogChanges(Catalog database) {
     this.database = database;
   }
@@ -71,6 +76,10 @@ public final class CatalogChanges {
     CatalogRow row = numbered(from);
     rows.remove(from);
     rows.put(to, row);
+    SchemaObject object = database.schema().object(from);
+    if (!from.isTrigger() && (object == null || !object.stored().type().equals("index"))) {
+      renames.add(new Rename(from.storedName(), to.storedName()));
+    }
     updates.add(
         ObjectTable.change(
             from.storedName(), from.isTrigger(), "stored_name = " + Words.string(to.storedName())));
@@ -100,6 +109,13 @@ public final class CatalogChanges {
       updates.add(ObjectTable.PRUNE);
       version++;
     }
+  }
+
+  /** Returns the renames since the last call. */
+  public List<Rename> takeRenames() {
+    List<Rename> taken = List.copyOf(renames);
+    renames.clear();
+    return taken;
   }
 
   /** Returns the SQL for the changes since the last call. */

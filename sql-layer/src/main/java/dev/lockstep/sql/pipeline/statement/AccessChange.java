@@ -1,6 +1,7 @@
 package dev.lockstep.sql.pipeline.statement;
 
 import dev.lockstep.sql.syntax.DatabaseCommand;
+import java.util.Set;
 
 /**
  * Describes a statement that changes users, privileges, settings or the list of databases.
@@ -12,8 +13,8 @@ import dev.lockstep.sql.syntax.DatabaseCommand;
  * @param passwordOnly whether only the password changes, which users may do for themselves
  * @param database what the leader does in place of the statement's SQL; null unless the statement
  *     creates, moves or drops a database
- * @param isOnObjects whether it grants or revokes rights on tables, sequences or routines, which
- *     whoever may define them may do
+ * @param required the rights that the statement needs
+ * @param traits what else decides whether it runs
  */
 public record AccessChange(
     String summary,
@@ -21,14 +22,30 @@ public record AccessChange(
     String password,
     boolean passwordOnly,
     DatabaseCommand database,
-    boolean isOnObjects) {
-  public AccessChange(String summary, String user, String password, boolean passwordOnly) {
-    this(summary, user, password, passwordOnly, null, false);
+    RequiredRights required,
+    Set<Trait> traits) {
+
+  /** A property of a change of rights. */
+  public enum Trait {
+    /** It would not hold on a node that knows no owners. */
+    NEEDS_OWNERS,
+    /** A database without users skips it, because scripts for PostgreSQL are full of it. */
+    IDLE_WITHOUT_USERS
   }
 
-  /** Returns a copy that {@link #isOnObjects}. */
-  public AccessChange onObjects() {
-    return new AccessChange(summary, user, password, passwordOnly, database, true);
+  /** Describes a statement that needs a superuser. */
+  public AccessChange(String summary, String user, String password, boolean passwordOnly) {
+    this(summary, user, password, passwordOnly, null, RequiredRights.SUPERUSER, Set.of());
+  }
+
+  public static AccessChange ofDatabase(String summary, DatabaseCommand command) {
+    return new AccessChange(
+        summary, null, null, false, command, RequiredRights.SUPERUSER, Set.of());
+  }
+
+  /** Describes a change of owners, or of the rights on objects. */
+  public static AccessChange ofRights(String summary, RequiredRights required, Set<Trait> traits) {
+    return new AccessChange(summary, null, null, false, null, required, traits);
   }
 
   /** Returns the summary, so that the password is never printed. */

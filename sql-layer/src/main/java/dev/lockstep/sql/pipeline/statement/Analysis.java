@@ -70,6 +70,10 @@ public record Analysis(
     return statements.stream().anyMatch(AnalyzedStatement::needsSteps);
   }
 
+  public static List<AnalyzedStatement> statementsOf(List<Analysis> analyses) {
+    return analyses.stream().flatMap(each -> each.statements.stream()).toList();
+  }
+
   /** Whether any statement changes the replicated state. */
   public boolean writes() {
     for (AnalyzedStatement statement : statements) {

@@ -34,11 +34,10 @@ public record ProgramFacts(
   /**
    * One statement of a program. It must give the same result on every node.
    *
-   * @param asCaller whether the caller needs the rights for it; false in triggers and under
-   *     SECURITY DEFINER
+   * @param actor who needs the rights for it
    * @param bounded whether a probe or a small LIMIT bounds its loops, so that it needs no dry run
    */
-  public record Part(AnalyzedStatement statement, boolean asCaller, boolean bounded) {}
+  public record Part(AnalyzedStatement statement, Actor actor, boolean bounded) {}
 
   public ProgramFacts {
     parts = List.copyOf(parts);
@@ -155,7 +154,7 @@ public record ProgramFacts(
     for (Part part : parts) {
       AnalyzedStatement write = part.statement();
       if (answers.contains(write.sql())) {
-        all.add(new Part(write.withSql(write.sql() + clause), part.asCaller(), part.bounded()));
+        all.add(new Part(write.withSql(write.sql() + clause), part.actor(), part.bounded()));
       }
     }
     return new ProgramFacts(changed, all, rights, needsSteps);
@@ -169,17 +168,17 @@ public record ProgramFacts(
   /** Returns all rights that the caller needs, or null if those of a part are not known. */
   public <A extends Exception, B extends Exception> RequiredRights required(
       RightsSource<A, B> source) throws A, B {
-    Map<String, Integer> tables = new HashMap<>(rights.tables());
-    int database = rights.database();
+    List<RequiredRights> all = new ArrayList<>(List.of(rights));
     for (Part part : parts) {
-      RequiredRights more = part.asCaller() ? source.of(part.statement()) : RequiredRights.NOTHING;
-      if (more == null) {
-        return null;
+      if (!part.actor().equals(Actor.SYSTEM)) {
+        RequiredRights more = source.of(part.statement());
+        if (more == null) {
+          return null;
+        }
+        all.add(more.as(part.actor()));
       }
-      more.tables().forEach((table, mask) -> tables.merge(table, mask, (a, b) -> a | b));
-      database |= more.database();
     }
-    return new RequiredRights(tables, database);
+    return RequiredRights.all(all);
   }
 
   private StatementBuilder builder() {

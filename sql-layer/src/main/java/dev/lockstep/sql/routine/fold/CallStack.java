@@ -1,7 +1,11 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.pipeline.statement.Actor;
+import dev.lockstep.sql.pipeline.statement.RoutineRights;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
@@ -20,6 +24,8 @@ import java.util.stream.Stream;
  *
  * @param namespace that of the innermost body
  * @param reads collects what all of them read
+ * @param actor with whose rights the innermost body runs
+ * @param rights collects what all of them need
  * @param entered collects all functions that are pushed
  * @param avoidsSubqueries whether values are copied to their uses, however long that gets
  */
@@ -28,6 +34,8 @@ record CallStack(
     List<Routine> routines,
     Namespace namespace,
     ReadSet reads,
+    Actor actor,
+    BodyRights rights,
     List<Routine> entered,
     boolean avoidsSubqueries) {
 
@@ -35,12 +43,27 @@ record CallStack(
 
   static CallStack empty(FunctionFolding folding, Namespace caller) {
     return new CallStack(
-        folding, List.of(), caller, new ReadSet(folding.catalog()), new ArrayList<>(), false);
+        folding,
+        List.of(),
+        caller,
+        new ReadSet(folding.catalog()),
+        Actor.CALLER,
+        new BodyRights(folding.catalog()),
+        new ArrayList<>(),
+        false);
   }
 
   /** Returns an empty stack for an expression of a table or index. */
   static CallStack ofDefinition(FunctionFolding folding, Namespace caller, List<Routine> entered) {
-    return new CallStack(folding, List.of(), caller, new ReadSet(folding.catalog()), entered, true);
+    return new CallStack(
+        folding,
+        List.of(),
+        caller,
+        new ReadSet(folding.catalog()),
+        Actor.CALLER,
+        new BodyRights(folding.catalog()),
+        entered,
+        true);
   }
 
   CallStack push(Routine routine) throws StatementException {
@@ -52,11 +75,15 @@ record CallStack(
       throw Refusal.tooDeep();
     }
     entered.add(routine);
+    RoutineRights known = new RoutineRights(catalog().routines());
+    rights.add(known.toCall(routine, actor));
     return new CallStack(
         folding,
         Stream.concat(routines.stream(), Stream.of(routine)).toList(),
         namespace.inside(routine),
         reads,
+        known.inside(routine, actor),
+        rights,
         entered,
         avoidsSubqueries);
   }
@@ -64,7 +91,20 @@ record CallStack(
   /** Returns the stack onto which a trigger's function is pushed. */
   CallStack firing(FunctionTrigger trigger) {
     return new CallStack(
-        folding, routines, namespace.firing(trigger), reads, entered, avoidsSubqueries);
+            folding,
+            routines,
+            namespace.firing(trigger),
+            reads,
+            actor,
+            rights,
+            entered,
+            avoidsSubqueries)
+        .as(new RoutineRights(catalog().routines()).firing(trigger, actor));
+  }
+
+  CallStack as(Actor other) {
+    return new CallStack(
+        folding, routines, namespace, reads, other, rights, entered, avoidsSubqueries);
   }
 
   Routine routine() {
@@ -79,7 +119,9 @@ record CallStack(
   String fold(String query, Map<String, SqlType> variables)
       throws StatementException, SQLException {
     ParsedStatement statement = ParsedStatement.of(query, Dialect.EXTENDED);
-    reads.add(statement);
+    Mentions mentions = MentionBinder.of(statement, catalog());
+    reads.add(mentions);
+    rights.addQuery(statement.sql(), mentions, actor);
     return folding.fold(AggregateAnchors.addedTo(statement, catalog()), this, variables);
   }
 

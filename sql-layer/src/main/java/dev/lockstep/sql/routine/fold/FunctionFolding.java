@@ -2,8 +2,7 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
-import dev.lockstep.sql.pipeline.statement.CallerView;
-import dev.lockstep.sql.pipeline.statement.RoutineRights;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.routine.fold.CallSites.Invocation;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
@@ -46,6 +45,7 @@ public final class FunctionFolding {
   private final boolean skipsDefiners;
   private final List<Routine> called = new ArrayList<>();
   private final Set<String> checked = new HashSet<>();
+  private final BodyRights rights;
   private int characters;
 
   public FunctionFolding(Catalog catalog, Translator translator) {
@@ -56,6 +56,7 @@ public final class FunctionFolding {
     this.catalog = catalog;
     this.translator = translator;
     this.skipsDefiners = skipsDefiners;
+    this.rights = new BodyRights(catalog);
   }
 
   Catalog catalog() {
@@ -89,25 +90,21 @@ public final class FunctionFolding {
     return called.stream().map(catalog.routines()::specificName).toList();
   }
 
+  /** Returns what the folded calls need. */
+  public BodyRights rights() {
+    return rights;
+  }
+
   /**
-   * Returns what the client needs rights for, after {@link #fold}.
+   * Returns the SQL that runs with the caller's rights, after {@link #fold}.
    *
    * @param lowered the translation of the folded statement, without triggers
    */
-  public CallerView callerView(ParsedStatement written, String lowered)
+  public String withoutDefiners(ParsedStatement written, String lowered)
       throws StatementException, SQLException {
-    if (called.stream().noneMatch(Routine::isSecurityDefiner)) {
-      return new CallerView(lowered, rightsToCall());
-    }
-    FunctionFolding asCaller = new FunctionFolding(catalog, translator, true);
-    String sql = translator.lower(asCaller.fold(written));
-    return new CallerView(sql, asCaller.rightsToCall());
-  }
-
-  private Map<String, Integer> rightsToCall() {
-    Map<String, Integer> rights = new HashMap<>();
-    called.forEach(each -> rights.putAll(RoutineRights.toCall(each, catalog.routines()).tables()));
-    return rights;
+    return called.stream().noneMatch(Routine::isSecurityDefiner)
+        ? lowered
+        : translator.lower(new FunctionFolding(catalog, translator, true).fold(written));
   }
 
   /** Folds a statement of a body, or for a stack of null the client's. */
@@ -124,7 +121,10 @@ public final class FunctionFolding {
         StoredCall choice = choices.get(call.span());
         Routine routine = choice.routine();
         CallRestrictions.checkPlace(call, routine);
-        CallStack caller = stack == null ? CallStack.empty(this, namespaceOf(statement)) : stack;
+        CallStack caller =
+            stack == null
+                ? CallStack.empty(this, namespaceOf(statement)).as(callerIn(statement))
+                : stack;
         CallStack inner = caller.push(routine);
         List<String> given =
             RoutineCall.arranged(
@@ -140,6 +140,9 @@ public final class FunctionFolding {
         inner.reads().refuseHiding(found.commonTables);
         CallRestrictions.checkVisibility(call, routine, inner.reads(), catalog);
         checkNames(call, routine, caller);
+        if (stack == null) {
+          rights.add(caller.rights(), Actor.CALLER);
+        }
       } else if (site instanceof CallSites.Label label) {
         keepLabel(label.output(), text, stack == null);
       } else if (site instanceof CallSites.MissingFrom missing) {
@@ -165,6 +168,12 @@ public final class FunctionFolding {
       Span last = outputs.get(outputs.size() - 1).span();
       text.replace(last, text.current(last) + CallSites.ADDED_FROM);
     }
+  }
+
+  private static Actor callerIn(ParsedStatement statement) {
+    return statement.tree() instanceof Definition.CreateView view
+        ? Actor.CALLER.through(SqlNames.lower(view.head().name().name()))
+        : Actor.CALLER;
   }
 
   private Namespace namespaceOf(ParsedStatement statement) {

@@ -6,7 +6,6 @@ import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
@@ -27,11 +26,7 @@ final class ReadSet {
     this.catalog = catalog;
   }
 
-  void add(ParsedStatement query) throws SQLException {
-    add(MentionBinder.of(query, catalog));
-  }
-
-  private void add(Mentions query) throws SQLException {
+  void add(Mentions query) throws SQLException {
     queries.add(query);
     for (String name : query.tables()) {
       CatalogTable table = catalog.table(name);

@@ -39,6 +39,7 @@ final class RowTransform {
   final CatalogTable table;
   final List<FunctionTrigger> triggers;
   final ReadSet reads;
+  final BodyRights rights;
 
   private final Catalog catalog;
   private final Bindings bindings = new Bindings(0);
@@ -80,6 +81,7 @@ final class RowTransform {
     Row newRow = row(initial);
     CallStack stack = CallStack.empty(new FunctionFolding(catalog, translator), caller);
     this.reads = stack.reads();
+    this.rights = stack.rights();
     for (FunctionTrigger trigger : triggers) {
       CallStack inside =
           stack.firing(trigger).push(catalog.routines().withoutInputs(trigger.function()));

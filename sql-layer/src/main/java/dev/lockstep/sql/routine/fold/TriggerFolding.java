@@ -4,6 +4,7 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.pipeline.inference.NumberedText;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.InternalTables;
@@ -24,8 +25,14 @@ import java.util.TreeSet;
 /**
  * Folds BEFORE triggers into a lowered INSERT or UPDATE. Its values already have the types of their
  * columns, as they have when PostgreSQL fires a trigger.
+ *
+ * @param rights collects what the triggers of the writes need
  */
-public record TriggerFolding(Catalog catalog, Translator translator) {
+public record TriggerFolding(Catalog catalog, Translator translator, BodyRights rights) {
+
+  public TriggerFolding(Catalog catalog, Translator translator) {
+    this(catalog, translator, new BodyRights(catalog));
+  }
 
   /**
    * Returns the SQL that also runs the triggers. Its parameters have the same numbers.
@@ -63,6 +70,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
       throws StatementException, SQLException {
     RowTransform transform = transform(insert.target().table(), Event.INSERT, insert.columns());
     if (transform != null) {
+      rights.add(transform.rights, Actor.CALLER);
       transform.reads.refuseHiding(insert.target().with());
       if (!isOneRow && transform.reads.reads(transform.table.name())) {
         throw seesOtherRows(transform);
@@ -88,6 +96,7 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
     if (transform == null) {
       return;
     }
+    rights.add(transform.rights, Actor.CALLER);
     transform.reads.refuseHiding(target.with());
     columns.addAll(transform.assignedColumns());
     boolean seesChanges =
@@ -103,6 +112,20 @@ public record TriggerFolding(Catalog catalog, Translator translator) {
   /** Throws the error that {@link DerivedTriggers} would raise for each deleted row. */
   public void checkDeletion(String table) throws StatementException, SQLException {
     transform(table, Event.DELETE, List.of());
+  }
+
+  /** Adds the rights for the triggers that SQLite stores for a change. */
+  public void requireForStored(String table, Event event, List<String> columns, Actor writer)
+      throws SQLException {
+    try {
+      RowTransform transform =
+          fired(table, event, columns).isEmpty() ? null : storedTransform(table, event, columns);
+      if (transform != null) {
+        rights.add(transform.rights, writer);
+      }
+    } catch (StatementException e) {
+      // The stored trigger only raises this error.
+    }
   }
 
   /** Returns the effect of the triggers for a write of these columns, or null if none fires. */

@@ -130,7 +130,7 @@ final class Calls {
         inputs.add(unit.values.evaluate(argument, type).register());
       }
     }
-    int index = unit.program.add(routine, unit.asCaller, unit.namespace);
+    int index = unit.program.add(routine, unit);
     unit.code.isOnlyFallback |=
         !unit.equals(unit.program.main) && Stepwise.isNeededBy(routine, unit.namespace);
     List<Slot> results = routine.returnsSet() ? List.of() : unit.code.slots(columns);

@@ -50,7 +50,7 @@ public record ClientCall(Catalog catalog, StatementTranslator translator) {
   /** Translates a DO block. */
   public AnalyzedStatement block(Routine block) throws StatementException, SQLException {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
-    int index = program.add(block, true, program.main.namespace);
+    int index = program.add(block, program.main);
     program.main.code.add(line -> new Op.Call(line, index, List.of(), List.of(), Op.NONE));
     return statement(program, block.sql(), List.of());
   }

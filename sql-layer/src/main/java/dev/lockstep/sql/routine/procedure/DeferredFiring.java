@@ -77,7 +77,7 @@ public record DeferredFiring(Catalog catalog, StatementTranslator translator) {
             new Op.Receiver(
                 keyOf(trigger),
                 formOf(operation, fields),
-                program.addTrigger(trigger, operation, main.namespace, TriggerUnit.Origin.QUEUE)));
+                program.addTrigger(trigger, operation, main, TriggerUnit.Origin.QUEUE)));
       }
     }
     main.code.add(line -> new Op.FireDeferred(line, receivers, isFinal));

@@ -1,9 +1,8 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
-import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
@@ -62,7 +61,7 @@ public final class ProgramCompiler {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<List<Object>, Integer> indexes = new HashMap<>();
   private final Set<ProgramFacts.Part> parts = new LinkedHashSet<>();
-  private final Map<String, Integer> rights = new HashMap<>();
+  private final List<RequiredRights> rights = new ArrayList<>();
 
   ProgramCompiler(Catalog catalog, StatementTranslator translator, int boundValues) {
     this.catalog = catalog;
@@ -81,7 +80,7 @@ public final class ProgramCompiler {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
     program.isCheck = true;
     if (!routine.isTriggerFunction()) {
-      compile(program.entries.get(program.add(routine, false, program.main.namespace)));
+      compile(program.entries.get(program.add(routine, program.main)));
     }
     return program.warnings();
   }
@@ -100,29 +99,32 @@ public final class ProgramCompiler {
   }
 
   /** Returns the index of a routine's unit, which is compiled later. */
-  int add(Routine routine, boolean needsRight, Namespace caller) {
-    if (needsRight && routine.kind() != Routine.Kind.DO) {
-      rights.putAll(RoutineRights.toCall(routine, catalog.routines()).tables());
-    }
-    boolean asCaller = needsRight && !routine.isSecurityDefiner();
-    Unit unit = new Unit(this, routine, caller.inside(routine), asCaller);
+  int add(Routine routine, Unit caller) {
+    RoutineRights known = new RoutineRights(catalog.routines());
+    rights.add(known.toCall(routine, caller.actor));
+    Actor actor = known.inside(routine, caller.actor);
+    Unit unit = new Unit(this, routine, caller.namespace.inside(routine), actor);
     return indexOf(
-        List.of(routine.sql(), asCaller, unit.namespace.path()),
+        List.of(routine.sql(), actor, unit.namespace.path()),
         new Entry(nameOf(routine), unit, () -> BodyCompiler.compile(routine, unit, null)));
   }
 
   /** Returns the index of the {@link TriggerUnit} for one operation, which is compiled later. */
-  int addTrigger(FunctionTrigger trigger, String operation, Namespace caller) {
+  int addTrigger(FunctionTrigger trigger, String operation, Unit caller) {
     return addTrigger(trigger, operation, caller, TriggerUnit.Origin.WRITE);
   }
 
   int addTrigger(
-      FunctionTrigger trigger, String operation, Namespace caller, TriggerUnit.Origin origin) {
+      FunctionTrigger trigger, String operation, Unit caller, TriggerUnit.Origin origin) {
     Routine function = catalog.routines().withoutInputs(trigger.function());
-    Unit unit = new Unit(this, function, caller.firing(trigger).inside(function), false);
+    RoutineRights known = new RoutineRights(catalog.routines());
+    // The write that queues a deferred trigger needs its rights. The commit fires those of all.
+    Actor writer = origin == TriggerUnit.Origin.QUEUE ? Actor.SYSTEM : caller.actor;
+    Actor actor = known.inside(function, known.firing(trigger, writer));
+    Unit unit = new Unit(this, function, caller.namespace.firing(trigger).inside(function), actor);
     int index =
         indexOf(
-            List.of(trigger, operation, unit.namespace.path(), origin),
+            List.of(trigger, operation, unit.namespace.path(), origin, actor),
             new Entry(
                 nameOf(function),
                 unit,
@@ -139,18 +141,18 @@ public final class ProgramCompiler {
     return indexOf(List.of(unit), new Entry("", unit, () -> {}));
   }
 
-  /** Demands a right of the caller that no statement of the program shows. */
-  void require(String table, Privilege privilege) {
-    rights.merge(SqlNames.lower(table), privilege.bit(), (a, b) -> a | b);
+  /** Demands a right that no statement of the program shows. */
+  void require(RequiredRights more) {
+    rights.add(more);
   }
 
   /** Adds the units of the triggers that a write fires. */
   List<Op.Reaction> reactions(List<Firing> firings) {
-    return reactions(firings, main.namespace);
+    return reactions(firings, main);
   }
 
   /** Like {@link #reactions(List)}, for a write in a routine. */
-  List<Op.Reaction> reactions(List<Firing> firings, Namespace caller) {
+  List<Op.Reaction> reactions(List<Firing> firings, Unit caller) {
     List<Op.Reaction> reactions = new ArrayList<>();
     for (Firing each : firings) {
       TriggerUnit.Origin origin =
@@ -219,7 +221,7 @@ public final class ProgramCompiler {
     return new ProgramFacts(
         code,
         parts.stream().map(this::withCostOfRepetition).toList(),
-        new RequiredRights(rights, 0),
+        RequiredRights.all(rights),
         needsSteps && !code.hasAnswer());
   }
 
@@ -234,7 +236,7 @@ public final class ProgramCompiler {
     }
     StatementCost repeated =
         new StatementCost(StatementCost.Loops.OVER_ROWS, cost.largeValues(), cost.pairwiseCalls());
-    return new ProgramFacts.Part(part.statement().withCost(repeated), part.asCaller(), false);
+    return new ProgramFacts.Part(part.statement().withCost(repeated), part.actor(), false);
   }
 
   private static void compile(Entry entry) throws StatementException, SQLException {

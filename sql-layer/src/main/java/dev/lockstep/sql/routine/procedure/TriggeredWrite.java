@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.routine.trigger.Firing;
@@ -52,7 +53,7 @@ public record TriggeredWrite(Catalog catalog, StatementTranslator translator) {
       return write;
     }
     ProgramCompiler program = new ProgramCompiler(catalog, translator, write.parameterCount());
-    program.addPart(new ProgramFacts.Part(write, true, false));
+    program.addPart(new ProgramFacts.Part(write, Actor.CALLER, false));
     Op.Sql sql =
         new Op.Sql(
             Op.Effect.CHANGE,
@@ -73,9 +74,7 @@ public record TriggeredWrite(Catalog catalog, StatementTranslator translator) {
     ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
     for (FunctionTrigger trigger : catalog.routines().triggers()) {
       if (trigger.isDefinedBy(command) && !trigger.isFolded()) {
-        trigger
-            .operations()
-            .forEach(each -> program.addTrigger(trigger, each, program.main.namespace));
+        trigger.operations().forEach(each -> program.addTrigger(trigger, each, program.main));
       }
     }
     List<String> warnings = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.lockstep.sql.routine.procedure;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.facts.bytecode.StatementCost;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.StatementBuilder;
@@ -44,8 +45,8 @@ final class Unit {
   final Calls calls = new Calls(this);
   final BoundValues bound;
 
-  /** Whether the caller needs the rights for this routine's statements. */
-  final boolean asCaller;
+  /** Who needs the rights for this routine's statements. */
+  final Actor actor;
 
   /** Gives the names in the routine's body their meaning. */
   final Namespace namespace;
@@ -60,25 +61,21 @@ final class Unit {
 
   /** Begins the unit for the client's statement. */
   Unit(ProgramCompiler program, int boundValues) {
-    this(program, null, program.catalog.namespace(), true, boundValues);
+    this(program, null, program.catalog.namespace(), Actor.CALLER, boundValues);
   }
 
-  Unit(ProgramCompiler program, Routine routine, Namespace namespace, boolean asCaller) {
-    this(program, routine, namespace, asCaller, 0);
+  Unit(ProgramCompiler program, Routine routine, Namespace namespace, Actor actor) {
+    this(program, routine, namespace, actor, 0);
   }
 
   private Unit(
-      ProgramCompiler program,
-      Routine routine,
-      Namespace namespace,
-      boolean asCaller,
-      int boundValues) {
+      ProgramCompiler program, Routine routine, Namespace namespace, Actor actor, int boundValues) {
     this.namespace = namespace;
     this.isOfClient = routine == null;
     this.program = program;
     this.catalog = program.catalog;
     this.conflict = isOfClient ? VariableConflict.USE_COLUMN : routine.variableConflict();
-    this.asCaller = asCaller;
+    this.actor = actor;
     this.bound = new BoundValues(boundValues);
     for (int i = 0; i < boundValues; i++) {
       code.register();
@@ -156,7 +153,7 @@ final class Unit {
     bound.adopt(statement.mode(), arguments);
     List<String> probes = program.translator.probes(statement);
     AnalyzedStatement part = ProgramFacts.marked(statement);
-    program.addPart(new ProgramFacts.Part(part, asCaller, probes != null));
+    program.addPart(new ProgramFacts.Part(part, actor, probes != null));
     if (probes != null) {
       code.postpone(() -> charge(probes, arguments));
     }
@@ -165,7 +162,7 @@ final class Unit {
         changes ? Op.Effect.CHANGE : Op.Effect.QUERY,
         part.sql(),
         arguments,
-        program.reactions(new Firings(catalog, program.translator).of(statement), namespace));
+        program.reactions(new Firings(catalog, program.translator).of(statement), this));
   }
 
   private void charge(List<String> probes, List<Integer> arguments) {
@@ -183,7 +180,7 @@ final class Unit {
             .parameterCount(arguments.size())
             .cost(StatementCost.NONE)
             .build();
-    program.addPart(new ProgramFacts.Part(statement, false, true));
+    program.addPart(new ProgramFacts.Part(statement, Actor.SYSTEM, true));
     Op.Sql query = new Op.Sql(Op.Effect.QUERY, sql, arguments);
     code.add(line -> new Op.Run(line, query, Op.Expect.FIRST, into, Op.NONE));
   }

@@ -3,10 +3,11 @@ package dev.lockstep.sql.routine.procedure;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
-import dev.lockstep.sql.pipeline.statement.Privilege;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.routine.trigger.TableChange;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.routine.variable.VariableType;
+import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
@@ -84,9 +85,8 @@ public final class ViewWrite {
   /** Runs the triggers, and returns the query for the result. */
   private Unit.Translated compile() throws StatementException, SQLException {
     StatementTree.Target target = target();
-    if (unit.asCaller) {
-      unit.program.require(change.table(), Privilege.valueOf(change.event().name()));
-    }
+    int privilege = Privilege.valueOf(change.event().name()).bit();
+    unit.program.require(RequiredRights.toUse(change.table(), privilege).as(unit.actor));
     List<Field> fields = TriggerUnit.fieldsOf(target.table(), unit);
     pieces.add(
         unit.translate(new ViewRows(statement.sql(), fields, unit).of(statement.tree(), target)));
@@ -193,7 +193,7 @@ public final class ViewWrite {
     for (FunctionTrigger each : unit.catalog.routines().triggersOf(change.table())) {
       if (each.kind().timing() == timing
           && change.fires(each.events(), each.columns(), unit.catalog)) {
-        units.add(unit.program.addTrigger(each, change.event().name(), unit.namespace));
+        units.add(unit.program.addTrigger(each, change.event().name(), unit));
       }
     }
     return units;

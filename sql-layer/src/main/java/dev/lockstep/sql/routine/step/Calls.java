@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.step;
 
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
 import dev.lockstep.sql.routine.procedure.CallHoisting;
@@ -55,7 +56,7 @@ record Calls(Evaluator caller) {
               routine,
               Signature.of(routine, catalog),
               RoutineCall.withDefaults(routine, RoutineCall.arranged(choice, arguments)),
-              RoutineRights.toCall(routine, catalog.routines()));
+              new RoutineRights(catalog.routines()).toCall(routine, Actor.CALLER));
         });
   }
 

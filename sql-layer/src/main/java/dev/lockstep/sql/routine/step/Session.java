@@ -4,6 +4,8 @@ import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.pipeline.statement.RoutineRights;
+import dev.lockstep.sql.runtime.access.AccessRow;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -11,7 +13,6 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,8 @@ final class Session {
     "BEGIN", "START", "COMMIT", "END", "ROLLBACK", "ABORT", "SAVEPOINT", "RELEASE"
   };
 
+  private static final String ROLE = "role";
+
   /** Work that may fail as a statement does. */
   interface Work<T> {
     T run() throws StatementException;
@@ -33,7 +36,10 @@ final class Session {
   final Errors errors = new Errors();
   private final boolean endsTransaction;
   private Settings settings = Settings.UNCHANGED;
-  private boolean asDefiner;
+
+  /** The owner of the innermost SECURITY DEFINER routine, or null. */
+  private String definer;
+
   private int depth;
 
   /** How often SET has changed the search path. */
@@ -45,7 +51,7 @@ final class Session {
   }
 
   <T> T lookUp(StepClient.Lookup<T> lookup) throws StatementException {
-    return client.lookUp(new StepClient.Context(settings.values(), asDefiner), lookup);
+    return client.lookUp(new StepClient.Context(settings.values(), definer), lookup);
   }
 
   /** Runs a statement without parameters, whose names are as a client would write them. */
@@ -77,7 +83,7 @@ final class Session {
     }
     Settings used =
         ignoresPath ? settings.with(SearchPath.SETTING, Schema.PUBLIC, false) : settings;
-    return new StepClient.Step(sql, parameters, new StepClient.Context(used.values(), asDefiner));
+    return new StepClient.Step(sql, parameters, new StepClient.Context(used.values(), definer));
   }
 
   /** Runs the work, and undoes its statements and settings if it fails. */
@@ -98,8 +104,8 @@ final class Session {
   }
 
   private void control(String verb) throws StatementException {
-    StepClient.Context plain = new StepClient.Context(Map.of(), false);
-    client.run(new StepClient.Step(verb + " routine_block", List.of(), plain));
+    client.run(
+        new StepClient.Step(verb + " routine_block", List.of(), StepClient.Context.OF_CLIENT));
   }
 
   /** Runs a routine's body with its rights and its search path. */
@@ -110,21 +116,32 @@ final class Session {
           "stack depth limit exceeded: calls nest " + DEPTH_MAX + " deep at most");
     }
     Settings before = settings;
-    boolean wasDefiner = asDefiner;
+    String outer = definer;
     int changes = pathChanges;
     String path = lookUp((catalog, translator) -> otherPathOf(routine, catalog.namespace()));
     settings = path == null ? settings : settings.with(SearchPath.SETTING, path, false);
-    asDefiner |= routine.isSecurityDefiner();
+    if (routine.isSecurityDefiner()) {
+      actAsOwnerOf(routine);
+    }
     depth++;
     try {
       return body.run();
     } finally {
       depth--;
-      asDefiner = wasDefiner;
+      definer = outer;
+      settings = settings.restored(ROLE, before);
       if (routine.searchPath() != null || changes == pathChanges) {
         settings = settings.restored(SearchPath.SETTING, before);
         pathChanges = changes;
       }
+    }
+  }
+
+  private void actAsOwnerOf(Routine routine) throws StatementException {
+    definer =
+        client.ownerOf(lookUp((catalog, _) -> new RoutineRights(catalog.routines()).idOf(routine)));
+    if (!definer.equals(AccessRow.BUILT_IN_OWNER)) {
+      settings = settings.with(ROLE, definer, false);
     }
   }
 
@@ -136,14 +153,14 @@ final class Session {
   }
 
   void require(RequiredRights rights) throws StatementException {
-    if (!asDefiner) {
-      client.require(rights);
-    }
+    client.require(rights, new StepClient.Context(settings.values(), definer));
   }
 
   /** Applies a change, or returns false if the setting is one that a node judges. */
   boolean set(Settings.Change change) throws StatementException {
-    if (!change.hasEffect()) {
+    if (change.name().equals(ROLE)) {
+      throw Refusal.unsupported("a routine cannot change the role; make it SECURITY DEFINER");
+    } else if (!change.hasEffect()) {
       return false;
     } else if (change.name().startsWith("lockstep.")) {
       throw Refusal.unsupported("a routine cannot change " + change.name());

@@ -19,9 +19,11 @@ public interface StepClient {
    * The circumstances of a step.
    *
    * @param settings those that replace the session's
-   * @param asDefiner whether the step has all rights on tables and routines
+   * @param definer the owner of the innermost SECURITY DEFINER routine, or null
    */
-  record Context(Map<String, String> settings, boolean asDefiner) {}
+  record Context(Map<String, String> settings, String definer) {
+    public static final Context OF_CLIENT = new Context(Map.of(), null);
+  }
 
   /**
    * One statement.
@@ -51,8 +53,11 @@ public interface StepClient {
   /** Answers a question about the schema that the next step will see. */
   <T> T lookUp(Context context, Lookup<T> lookup) throws StatementException;
 
-  /** Fails unless the client has these rights. */
-  void require(RequiredRights rights) throws StatementException;
+  /** Returns the owner of the object with this id. */
+  String ownerOf(String id) throws StatementException;
+
+  /** Fails unless a step would have these rights. */
+  void require(RequiredRights rights, Context context) throws StatementException;
 
   void notice(String sqlState, String message);
 

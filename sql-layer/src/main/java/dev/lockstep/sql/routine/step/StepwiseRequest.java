@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.step;
 
+import dev.lockstep.sql.routine.block.BlockUnroller;
 import dev.lockstep.sql.routine.procedure.Stepwise;
 import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -71,8 +72,9 @@ public final class StepwiseRequest {
   }
 
   private boolean needsSteps(Routine block) throws StatementException {
-    return session.lookUp(
-        (catalog, translator) -> Stepwise.isInterpreted(block, catalog.namespace()));
+    return session.lookUp((catalog, translator) ->
+        Stepwise.isInterpreted(block, catalog.namespace())
+            || (catalog.options().isLimited() && BlockUnroller.isNeededFor(block)));
   }
 
   private boolean isCall(Words words) throws StatementException {

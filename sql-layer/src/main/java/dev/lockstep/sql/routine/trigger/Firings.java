@@ -253,21 +253,8 @@ public record Firings(Catalog catalog, Constants constants) {
     return TableChange.of(tree != null ? tree : ParsedStatement.of(sql, Dialect.EXTENDED).tree());
   }
 
-  /** Searches breadth first for all consequences of some changes, and returns their levels. */
   private Map<TableChange, Integer> reach(List<TableChange> start) throws SQLException {
-    Map<TableChange, Integer> levels = new LinkedHashMap<>();
-    List<TableChange> current = start;
-    for (int level = 0; !current.isEmpty(); level++) {
-      List<TableChange> next = new ArrayList<>();
-      for (TableChange change : current) {
-        if (levels.putIfAbsent(change, level) == null) {
-          next.addAll(change.cascades(catalog));
-          next.addAll(change.ofSqliteTriggers(catalog));
-        }
-      }
-      current = next;
-    }
-    return levels;
+    return TableChange.reach(start, catalog);
   }
 
   /** Whether replicas report the changed rows, as the views of the stored triggers tell them. */

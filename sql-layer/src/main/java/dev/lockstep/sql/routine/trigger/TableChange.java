@@ -15,7 +15,9 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -94,6 +96,24 @@ public record TableChange(String table, Event event, Set<String> columns, boolea
       }
     }
     return changes;
+  }
+
+  /** Searches breadth first for all consequences of some changes, and returns their levels. */
+  static Map<TableChange, Integer> reach(List<TableChange> start, Catalog catalog)
+      throws SQLException {
+    Map<TableChange, Integer> levels = new LinkedHashMap<>();
+    List<TableChange> current = start;
+    for (int level = 0; !current.isEmpty(); level++) {
+      List<TableChange> next = new ArrayList<>();
+      for (TableChange change : current) {
+        if (levels.putIfAbsent(change, level) == null) {
+          next.addAll(change.cascades(catalog));
+          next.addAll(change.ofSqliteTriggers(catalog));
+        }
+      }
+      current = next;
+    }
+    return levels;
   }
 
   private List<String> parentColumns(ForeignKey key, Catalog catalog) throws SQLException {

@@ -6,7 +6,9 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.sqlite.Function;
 
@@ -84,6 +86,12 @@ public final class SettingFunction extends JavaFunction {
 
   public static void register(Connection connection, StatementContext context) throws SQLException {
     Function.create(connection, NAME, new SettingFunction(context), 2, 0);
+  }
+
+  /** Returns the role that SET ROLE has chosen in some settings, or else the client's user. */
+  public static String currentUser(UnaryOperator<String> settings) {
+    String role = settings.apply("role");
+    return role == null || role.equals("none") ? Objects.toString(settings.apply(USER), "") : role;
   }
 
   /** Returns PostgreSQL's spelling of a name in lower case, such as {@code TimeZone}. */

@@ -76,6 +76,12 @@ public final class CounterUpdate {
     return set(table, "?1") + " WHERE " + stored(table) + " = ?2 RETURNING seq";
   }
 
+  /** Returns the table of a statement that begins like one of {@link #set}, or else null. */
+  public static String tableOfSet(Words words) {
+    String table = words.size() <= NAME_TOKEN ? null : words.unquoted(NAME_TOKEN);
+    return table != null && words.sql().startsWith(set(table, "")) ? table : null;
+  }
+
   /** Returns the table of a statement that reserves or returns keys, or else null. */
   public static String reservedTable(String sql) {
     Words words = sql.startsWith(HEAD) ? Words.of(sql) : null;

@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * Grants the default privileges on the tables, views and sequences that one list of statements
- * creates. An object is new if its OID is, so a rename or a rebuild grants nothing.
+ * creates in an entry of format 6. An object is new if its OID is, so a rename or a rebuild grants
+ * nothing.
  *
  * <p>A default privilege is a row of the {@link AccessTable}. Its object is a schema, or empty for
  * all schemas.

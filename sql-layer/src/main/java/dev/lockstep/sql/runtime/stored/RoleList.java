@@ -56,6 +56,10 @@ public record RoleList(String json) {
     return new RoleList("{\"roles\":[" + roles + "],\"members\":[" + members + "]}");
   }
 
+  public boolean isEmpty() {
+    return json.startsWith("{\"roles\":[]");
+  }
+
   public boolean has(String role) {
     return json.contains("[" + NameNumbers.ROLE.of(role) + ",\"");
   }

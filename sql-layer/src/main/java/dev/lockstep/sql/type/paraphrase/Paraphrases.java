@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The paraphrases of names and expressions. Released indexes and views contain their results. */
 public final class Paraphrases {
-  private static final String USER =
+  private static final String SESSION_USER =
       "(" + SettingFunction.NAME + "('" + SettingFunction.USER + "', FALSE))";
+
+  private static final String USER =
+      "(coalesce(nullif(%s('role', FALSE), 'none'), %s))"
+          .formatted(SettingFunction.NAME, SESSION_USER);
 
   /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
   private static final Map<String, String> BARE_FUNCTIONS =
@@ -31,7 +35,7 @@ public final class Paraphrases {
           "localtime", "CURRENT_TIME",
           "current_schema", "(current_schema())",
           "current_user", USER,
-          "session_user", USER,
+          "session_user", SESSION_USER,
           "current_role", USER);
 
   private Paraphrases() {}

@@ -31,9 +31,9 @@ final class HintsTest {
           CREATE TABLE u (transaction int) TABLESPACE s | CREATE TABLE u (`transaction` int) | 1
           CREATE INDEX ON t (a text_ops NULLS LAST) INCLUDE (b) | CREATE INDEX ON t (a, b) | 3
           CREATE INDEX ON t USING gin (f(b @@ c)) | CREATE INDEX ON t (`b`) WHERE 0 = 1 | 1
-          ALTER TABLE t OWNER TO x, DROP b, SET LOGGED | ALTER TABLE t DROP b | 2
+          ALTER TABLE t CLUSTER ON x, DROP b, SET LOGGED | ALTER TABLE t DROP b | 2
           ALTER TABLE t SET LOGGED,ADD ( | ALTER TABLE t ADD ( | 1
-          ALTER SEQUENCE t_a_seq OWNER TO x | '' | 1
+          ALTER SEQUENCE t_a_seq SET LOGGED | '' | 1
           VACUUM (VERBOSE, ANALYZE) t (a) | ANALYZE `t` | 1
           """)
   void hintsLeaveTheStatementAndBecomeWarnings(String sql, String remainder, int warnings)

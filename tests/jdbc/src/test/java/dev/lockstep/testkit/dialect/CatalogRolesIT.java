@@ -125,7 +125,7 @@ final class CatalogRolesIT {
                 admin,
                 "SELECT grantee, routine_name FROM information_schema.routine_privileges WHERE"
                     + " routine_schema = 'api'"))
-        .containsExactly("PUBLIC f");
+        .containsExactlyInAnyOrder("PUBLIC f", "admin closed", "admin f", "admin trusted");
   }
 
   @Test
@@ -181,7 +181,7 @@ final class CatalogRolesIT {
     String createOnce =
         """
         DO $$ BEGIN
-          IF to_regrole('once') IS NULL THEN CREATE ROLE once PASSWORD 'long-enough'; END IF;
+          IF to_regrole('once') IS NULL THEN CREATE USER once PASSWORD 'long-enough'; END IF;
           IF NOT EXISTS (SELECT FROM pg_user WHERE usename = 'once') THEN CREATE ROLE once; END IF;
         END $$;\
         """;

@@ -49,7 +49,7 @@ final class SchemaRightsIT {
     run("DROP SCHEMA IF EXISTS public, north, south, east CASCADE");
     run("REVOKE ALL ON ALL TABLES FROM clerk");
     run("ALTER DEFAULT PRIVILEGES REVOKE ALL ON TABLES FROM clerk");
-    run("CREATE SCHEMA north; CREATE SCHEMA south");
+    run("CREATE SCHEMA north; CREATE SCHEMA south; GRANT USAGE ON SCHEMA north, south TO clerk");
     run("CREATE TABLE t (n int); CREATE TABLE north.t (n int); CREATE TABLE south.t (n int)");
   }
 
@@ -168,11 +168,10 @@ final class SchemaRightsIT {
 
     assertThat(readable("north.t", "north.later", "south.t", "t")).isEqualTo("north.t north.later");
     assertThat(state(clerk, "DELETE FROM north.t")).isEqualTo(DENIED);
-    assertThat(state(boss, "REVOKE SELECT ON north.t FROM clerk")).isNotEqualTo(DONE);
+    run("REVOKE SELECT ON north.t FROM clerk");
+    assertThat(readable("north.t", "north.later")).isEqualTo("north.later");
     assertThat(state(boss, "GRANT SELECT ON ALL TABLES IN SCHEMA east TO clerk"))
         .isEqualTo("3F000");
-    assertThat(state(boss, "GRANT CREATE ON SCHEMA north TO clerk")).isEqualTo("0AL01");
-    assertThat(state(boss, "GRANT CREATE ON SCHEMA public TO clerk")).isEqualTo("0AL01");
   }
 
   @Test
@@ -192,12 +191,14 @@ final class SchemaRightsIT {
     run("GRANT SELECT ON ALL TABLES IN SCHEMA north TO clerk; GRANT SELECT ON south.t TO clerk");
     run("ALTER SCHEMA north RENAME TO east; CREATE SCHEMA north; CREATE TABLE north.t (n int)");
     run("DROP SCHEMA south CASCADE; CREATE SCHEMA south; CREATE TABLE south.t (n int)");
+    run("GRANT USAGE ON SCHEMA north, south TO clerk");
     assertThat(readable("east.t", "north.t", "south.t")).isEqualTo("east.t");
+    run("ALTER DEFAULT PRIVILEGES IN SCHEMA east GRANT SELECT ON TABLES TO clerk");
     run("ALTER SCHEMA east DROP ALL OBJECTS; CREATE TABLE east.t (n int)");
     assertThat(readable("east.t")).isEqualTo("east.t");
     run("DROP TABLE east.t");
     run("DROP SCHEMA east");
-    run("CREATE SCHEMA east; CREATE TABLE east.t (n int)");
+    run("CREATE SCHEMA east; GRANT USAGE ON SCHEMA east TO clerk; CREATE TABLE east.t (n int)");
     assertThat(readable("east.t")).isEmpty();
   }
 
@@ -230,19 +231,16 @@ final class SchemaRightsIT {
   }
 
   @Test
-  void grantsThatHaveOutlastedTheirObjectsCanBeRevoked() throws SQLException {
+  void grantsEndWithTheirObjects() throws SQLException {
     run("CREATE SEQUENCE s; GRANT ALL ON SEQUENCE s TO clerk");
     run("GRANT SELECT ON t, north.t, south.t TO clerk");
     run("DROP TABLE t, north.t, south.t; DROP SEQUENCE s");
-
-    run("REVOKE SELECT ON t, north.t FROM clerk");
-    run("REVOKE ALL ON SEQUENCE s FROM clerk");
 
     assertThat(state(boss, "REVOKE SELECT ON t FROM clerk")).isEqualTo("42P01");
     assertThat(state(boss, "GRANT INSERT ON south.t TO clerk")).isEqualTo("42P01");
     run("CREATE TABLE t (n int); CREATE TABLE north.t (n int); CREATE TABLE south.t (n int)");
     run("CREATE SEQUENCE s");
-    assertThat(readable("t", "north.t", "south.t")).isEqualTo("south.t");
+    assertThat(readable("t", "north.t", "south.t")).isEmpty();
     assertThat(state(clerk, "SELECT nextval('s')")).isEqualTo(DENIED);
   }
 

@@ -25,9 +25,9 @@ final class RoutineRightsIT {
       CREATE FUNCTION echo(a int) RETURNS int SECURITY DEFINER RETURN a;
       CREATE PROCEDURE wipe(really boolean) LANGUAGE plpgsql
         AS $$ BEGIN IF really THEN DELETE FROM secret; END IF; END $$;
-      CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql
+      CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
         AS $$ BEGIN NEW.n := trusted(); RETURN NEW; END $$;
-      CREATE FUNCTION record() RETURNS trigger LANGUAGE plpgsql
+      CREATE FUNCTION record() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
         AS $$ BEGIN INSERT INTO secret VALUES (0); RETURN NEW; END $$;
       CREATE TRIGGER a BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION fill();
       CREATE TRIGGER b AFTER INSERT ON item FOR EACH ROW EXECUTE FUNCTION record();
@@ -111,8 +111,7 @@ final class RoutineRightsIT {
         .containsExactly("7");
     clerk.assertRefused("42501", "SELECT as_definer('SELECT 1'), as_caller" + secret);
     clerk.assertRefused("42501", "SELECT as_definer((SELECT 'SELECT ' || max(n) FROM secret))");
-    clerk.assertRefused("42501", "SELECT as_definer('DROP TABLE item; SELECT 1')");
-    clerk.assertRefused("42501", "SELECT as_definer('GRANT SELECT ON secret TO clerk; SELECT 1')");
+    clerk.assertRefused("42501", "SELECT as_definer('CREATE USER more; SELECT 1')");
   }
 
   private static void assertDefinitionsAreTransactional(TypedSession boss, TypedSession clerk)
@@ -153,6 +152,6 @@ final class RoutineRightsIT {
         List.of("SELECT trusted()", "SELECT one()", "SELECT one() FROM item", "CALL wipe(true)")) {
       clerk.assertRefused("42501", statement);
     }
-    boss.assertRefused("42601", "GRANT EXECUTE ON item TO clerk");
+    boss.assertRefused("0LP01", "GRANT EXECUTE ON item TO clerk");
   }
 }

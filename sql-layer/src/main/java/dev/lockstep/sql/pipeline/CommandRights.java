@@ -1,0 +1,207 @@
+package dev.lockstep.sql.pipeline;
+
+import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
+import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
+
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.ddl.handler.RoutineReferences;
+import dev.lockstep.sql.pipeline.statement.Need;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.pipeline.statement.RoutineRights;
+import dev.lockstep.sql.resolve.NameResolution;
+import dev.lockstep.sql.routine.fold.Translator;
+import dev.lockstep.sql.runtime.access.Privilege;
+import dev.lockstep.sql.runtime.access.Securable;
+import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.syntax.Dialect;
+import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.Utility;
+import dev.lockstep.sql.syntax.routine.FunctionTrigger;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.routine.RoutineCommand;
+import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Finds what a limited user needs for a statement that changes the schema. The translation cannot
+ * show that, because it also drops and creates what depends on the statement's object.
+ */
+final class CommandRights {
+
+  private static final Pattern VERBS =
+      Pattern.compile(
+          "(?i)CREATE|ALTER|DROP|COMMENT|TRUNCATE|REFRESH|GRANT|REVOKE|ANALY[SZ]E|REINDEX|VACUUM");
+
+  private final Catalog catalog;
+  private final Translator translator;
+  private final OwnedObjects objects;
+  private final RoutineReferences routines;
+
+  private CommandRights(StatementCompiler compiler) {
+    this.catalog = compiler.mode().catalog();
+    this.translator = new Expansion(compiler);
+    this.objects = new OwnedObjects(catalog);
+    this.routines = new RoutineReferences(catalog);
+  }
+
+  /**
+   * Returns null if the translation tells what a statement needs. For a definition, that is the
+   * CREATE that names no object.
+   */
+  static RequiredRights of(String sql, ScriptSchema schema)
+      throws StatementException, SQLException {
+    boolean isRefresh = sql.regionMatches(true, 0, "REFRESH", 0, "REFRESH".length());
+    if (!schema.isStandard()
+        || !(isRefresh || schema.options().isLimited())
+        || !VERBS.matcher(sql).lookingAt()) {
+      return null;
+    }
+    try {
+      return new CommandRights(schema.newCompiler()).of(sql);
+    } catch (StatementException reportedByTheTranslation) {
+      return CREATE;
+    }
+  }
+
+  private RequiredRights of(String sql) throws StatementException, SQLException {
+    RoutineCommand command = RoutineCommandParser.parse(sql);
+    if (command != null) {
+      return objects.toNameAllIn(sql).and(of(command));
+    }
+    Utility utility = new SqlParser(sql, Dialect.EXTENDED).parseUtility();
+    if (utility != null) {
+      return of(utility, sql);
+    }
+    var parsed = new SqlParser(sql, Dialect.EXTENDED).parseWithHints().orRespelled();
+    return new DefinitionRights(catalog, translator, parsed.sql()).of(parsed.tree());
+  }
+
+  private RequiredRights of(RoutineCommand command) throws StatementException, SQLException {
+    return switch (command) {
+      case RoutineCommand.Create create -> {
+        Routine replaced = create.orReplace() ? routines.twinOf(create.routine()) : null;
+        yield objects
+            .toCreate(create.routine().name(), true)
+            .and(replaced == null ? NOTHING : toOwn(replaced));
+      }
+      case RoutineCommand.Drop drop -> toDrop(drop);
+      case RoutineCommand.Rename rename ->
+          toOwn(routines.existing(rename.routine())).and(objects.toCreate(rename.newName(), true));
+      case RoutineCommand.SetOwner owner -> toOwn(routines.existing(owner.routine()));
+      case RoutineCommand.Alter alter -> toOwn(routines.existing(alter.routine()));
+      case RoutineCommand.Comment comment -> toOwn(routines.existing(comment.routine()));
+      case RoutineCommand.Grant grant ->
+          RequiredRights.all(routines.of(grant).stream().map(this::toOwn).toList());
+      case RoutineCommand.CreateTrigger create -> toCreate(create.trigger(), create.orReplace());
+      case RoutineCommand.OnTrigger trigger -> objects.toAlter(trigger.table());
+      case RoutineCommand.SwitchTriggers switches -> objects.toAlter(switches.table());
+    };
+  }
+
+  private String idOf(Routine routine) {
+    return new RoutineRights(catalog.routines()).idOf(routine);
+  }
+
+  private RequiredRights toOwn(Routine routine) {
+    return RequiredRights.toUse(idOf(routine), Privilege.OWNER.bit());
+  }
+
+  private RequiredRights toDrop(RoutineCommand.Drop drop) throws StatementException, SQLException {
+    List<RequiredRights> all = new ArrayList<>();
+    for (RoutineCommand.Reference reference : drop.routines()) {
+      Routine routine = routines.find(reference);
+      if (routine != null) {
+        all.add(RequiredRights.toName(idOf(routine)));
+        all.add(RequiredRights.of(new Need.ToDrop(idOf(routine))));
+      }
+    }
+    return RequiredRights.all(all);
+  }
+
+  private RequiredRights toCreate(FunctionTrigger trigger, boolean orReplace) throws SQLException {
+    RequiredRights rights = RequiredRights.toUse(trigger.table(), Privilege.TRIGGER.bit());
+    if (orReplace && catalog.routines().objectOf(trigger.table(), trigger.name()) != null) {
+      rights = rights.and(objects.toAlter(trigger.table()));
+    }
+    Routine function = catalog.routines().withoutInputs(trigger.function());
+    return function == null || catalog.routines().objectOf(function).isEnabled()
+        ? rights
+        : rights.and(RequiredRights.toUse(idOf(function), Privilege.EXECUTE.bit()));
+  }
+
+  private RequiredRights of(Utility utility, String sql) throws StatementException, SQLException {
+    return switch (utility) {
+      case Utility.CreateSchema create ->
+          RequiredRights.on(Securable.DATABASE, Privilege.CREATE.bit())
+              .and(create.owner() == null ? NOTHING : toActFor(create.owner()));
+      case Utility.DropSchema drop -> toOwn(drop.names());
+      case Utility.EmptySchema empty -> toOwn(List.of(empty.name()));
+      case Utility.RenameSchema rename ->
+          toOwn(List.of(rename.name()))
+              .and(RequiredRights.on(Securable.DATABASE, Privilege.CREATE.bit()));
+      case Utility.SetSchema move ->
+          toMove(move).and(RequiredRights.onSchema(schemaNamed(move.schema()), Privilege.CREATE));
+      case Utility.DropTrigger drop -> objects.toAlter(drop.table().name());
+      case Utility.CommentOnRelation comment when comment.name() != null ->
+          objects.toAlter(comment.name().name());
+      case Utility.Maintain maintain when maintain.tables().size() == 1 ->
+          objects.toAlter(maintain.tables().getFirst().name());
+      default -> CREATE;
+    };
+  }
+
+  private RequiredRights toActFor(String written) {
+    Words role = Words.of(written);
+    return role.isOneOf(0, "CURRENT_USER", "CURRENT_ROLE")
+        ? NOTHING
+        : RequiredRights.of(
+            new Need.Membership(
+                role.unquoted(0).equals(written)
+                    ? written.toLowerCase(Locale.ROOT)
+                    : role.unquoted(0)));
+  }
+
+  private String schemaNamed(String name) throws SQLException {
+    String schema = SqlNames.same(name, "main") ? "public" : catalog.schema().schemaNamed(name);
+    return schema == null ? name : schema;
+  }
+
+  private RequiredRights toOwn(List<String> schemas) throws SQLException {
+    List<RequiredRights> all = new ArrayList<>();
+    for (String name : schemas) {
+      if (catalog.schema().schemaNamed(schemaNamed(name)) != null) {
+        all.add(RequiredRights.onSchema(schemaNamed(name), Privilege.OWNER));
+      }
+    }
+    return RequiredRights.all(all);
+  }
+
+  /** The names of a statement on schemas are not resolved yet. */
+  private RequiredRights toMove(Utility.SetSchema move) throws StatementException, SQLException {
+    Namespace namespace = catalog.namespace();
+    if (move.kind().matches("FUNCTION|PROCEDURE|ROUTINE")) {
+      String comment = "COMMENT ON %s %s IS NULL".formatted(move.kind(), move.reference());
+      return of(RoutineCommandParser.parse(NameResolution.ofStatement(comment, namespace)));
+    }
+    boolean isType = move.kind().matches("TYPE|DOMAIN");
+    String stored =
+        namespace.find(
+            isType ? Namespace.Space.TYPE : Namespace.Space.RELATION,
+            move.name().schema(),
+            move.name().name());
+    if (stored == null) {
+      return CREATE;
+    }
+    return isType
+        ? RequiredRights.toUse(InternalTables.TYPE_VIEW_PREFIX + stored, Privilege.OWNER.bit())
+        : objects.toAlter(stored).and(OwnedObjects.toTake(move.name().name()));
+  }
+}

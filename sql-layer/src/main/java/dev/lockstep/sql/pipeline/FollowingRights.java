@@ -1,0 +1,62 @@
+package dev.lockstep.sql.pipeline;
+
+import dev.lockstep.sql.ddl.source.CatalogChanges.Rename;
+import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.CallerView;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.runtime.access.Ownership;
+import dev.lockstep.sql.runtime.access.Securable;
+import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adds to a definition's steps what replicas need to keep rights with their objects.
+ *
+ * @param isFirst whether no definition of the request has come before
+ * @param isLast whether the statement ends the request, after which replicas settle anyway
+ */
+record FollowingRights(ScriptSchema schema, boolean isFirst, boolean isLast) {
+
+  List<AnalyzedStatement> around(String sql, List<AnalyzedStatement> steps) {
+    List<Rename> renames =
+        schema.isStandard() ? schema.catalogChanges().takeRenames() : renameIn(sql);
+    // In the standard mode, replicas learn of a drop from the stored catalog.
+    boolean drops = !isLast && !schema.isStandard() && sql.regionMatches(true, 0, "DROP", 0, 4);
+    if (renames.isEmpty() && !drops) {
+      return steps;
+    }
+    List<AnalyzedStatement> all = new ArrayList<>();
+    if (!isFirst && renames.stream().anyMatch(FollowingRights::changesSchema)) {
+      // A new object gets the default privileges of the schema in which it was created.
+      all.add(step(Ownership.SETTLE));
+    }
+    all.addAll(steps);
+    renames.forEach(each -> all.add(step(Ownership.rename(each.from(), each.to()))));
+    if (drops && steps.stream().anyMatch(TextAnalysis::isDrop)) {
+      all.add(step(Ownership.SETTLE));
+    }
+    return all;
+  }
+
+  private static boolean changesSchema(Rename rename) {
+    return !Securable.schemaOf(rename.from()).equals(Securable.schemaOf(rename.to()));
+  }
+
+  /** SQLite's kind has no stored catalog. It can rename only a table. */
+  private static List<Rename> renameIn(String sql) {
+    Words words = Words.of(sql.regionMatches(true, 0, "ALTER", 0, 5) ? sql : "");
+    int last = words.size() - 1;
+    if (last < 5 || !words.are(1, "TABLE") || !words.are(last - 2, "RENAME", "TO")) {
+      return List.of();
+    }
+    return List.of(
+        new Rename(SqlNames.lower(words.unquoted(last - 3)), SqlNames.lower(words.unquoted(last))));
+  }
+
+  private static AnalyzedStatement step(String sql) {
+    return AnalyzedStatement.ofDefinition(sql)
+        .withCallerView(new CallerView("", RequiredRights.NOTHING));
+  }
+}
