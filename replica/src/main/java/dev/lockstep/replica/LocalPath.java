@@ -27,7 +27,7 @@ final class LocalPath {
     if (first == null) {
       throw new RemoteReadException(RemoteReason.UNSUPPORTED);
     }
-    return ClientOptions.DEFAULT.with(new SearchPath(List.of(first), null));
+    return ClientOptions.DEFAULT.with(new SearchPath(List.of(first), null, false));
   }
 
   private static String firstSchema(Requirements session, Schema copy) {

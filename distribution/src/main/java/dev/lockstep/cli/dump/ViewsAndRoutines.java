@@ -6,6 +6,7 @@ import dev.lockstep.importer.dumpformat.RoutineSignature;
 import dev.lockstep.importer.meaning.MergedStars;
 import dev.lockstep.importer.meaning.SqliteMeaning;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
+import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.FoldedStatement;
@@ -178,11 +179,20 @@ final class ViewsAndRoutines {
   }
 
   private void writeRoutine(DumpedObject object, String obstacle) throws IOException {
-    RoutineView view = object.routineView();
+    List<String> path = schema.model().pathOf(object.model().routine());
+    RoutineView view = object.routineView().withPath(path);
     String signature = RoutineSignature.of(view.routine());
     out.gap();
     Audience audience = choose(object, "routine", obstacle);
-    out.statement(audience, view.definition());
+    if (SearchPath.isRelative(path)) {
+      // PostgreSQL would skip these names, and search only the other schemas.
+      if (audience == Audience.BOTH) {
+        out.statement(Audience.POSTGRESQL, view.withPath(null).definition());
+      }
+      out.statement(Audience.LOCKSTEP, view.definition());
+    } else {
+      out.statement(audience, view.definition());
+    }
     if (view.comment() != null) {
       out.statement(audience, "COMMENT ON " + signature + " IS " + Words.string(view.comment()));
     }

@@ -328,6 +328,61 @@ final class DumpRoundTripIT {
         .containsExactly("transaction_isolation=serializable");
   }
 
+  @Test
+  void routinesOfAnOldDumpKeepTheirPathsInEveryCopy() throws Exception {
+    String url = create("old_paths", "standard");
+    String copy = create("old_paths_copy", "standard");
+    String dump =
+        """
+        -- Lockstep database dump, format 1, SQL mode standard
+        CREATE SCHEMA north;
+        CREATE TABLE item (name TEXT DEFAULT 'public');
+        CREATE TABLE north.item (name TEXT);
+        CREATE TABLE north.own (n INT);
+        INSERT INTO item DEFAULT VALUES;
+        CREATE FUNCTION defined() RETURNS TEXT LANGUAGE sql SECURITY DEFINER
+          AS $$SELECT name FROM item$$;
+        CREATE FUNCTION north.owned() RETURNS BIGINT LANGUAGE sql AS $$SELECT count(*) FROM own$$;
+        CREATE FUNCTION plain() RETURNS INT LANGUAGE sql AS $$SELECT 1$$;
+        -- The dump is complete.
+        """;
+    String again = directory.resolve("again.sql").toString();
+
+    succeeded("import", Files.writeString(directory.resolve("paths.sql"), dump).toString(), url);
+    succeeded("dump", url, again);
+    succeeded("import", again, copy);
+
+    for (String each : List.of(url, copy)) {
+      assertThat(answers(each, "SELECT north.owned() AS n")).containsExactly("n=0");
+      assertThat(answers(each + "?currentSchema=north", "SELECT public.defined() AS name"))
+          .containsExactly("name=public");
+    }
+    assertThat(Files.readString(Path.of(again)))
+        .contains("SET search_path TO 'public' AS", "LANGUAGE sql AS $$SELECT 1$$");
+  }
+
+  @Test
+  void checkWhoseFunctionNeedsItsSchemaIsImported() throws Exception {
+    String url = create("own_schema", "standard");
+    String copy = create("own_schema_copy", "standard");
+    execute(
+        url + "?currentSchema=north",
+        """
+        CREATE SCHEMA north;
+        CREATE FUNCTION rate() RETURNS INT LANGUAGE sql IMMUTABLE AS 'SELECT 2';
+        CREATE FUNCTION rated(n INT) RETURNS INT LANGUAGE sql IMMUTABLE AS 'SELECT n * rate()';
+        CREATE TABLE t (n INT CHECK (rated(n) < 9), m INT GENERATED ALWAYS AS (rated(n)) STORED);
+        INSERT INTO t VALUES (1);
+        CREATE MATERIALIZED VIEW kept AS SELECT rated(m) FROM t
+        """);
+    String dump = directory.resolve("own.sql").toString();
+
+    succeeded("dump", url, dump);
+    succeeded("import", dump, copy);
+
+    assertThat(answers(copy, "SELECT * FROM north.kept")).containsExactly("rated=4");
+  }
+
   private static void assertGuarded(String url) {
     assertThatExceptionOfType(SQLException.class)
         .isThrownBy(() -> execute(url, "SELECT 1"))

@@ -21,6 +21,10 @@ final class CreatedObjects {
   /** The schemas, in quotes. They are dropped first, with all their objects. */
   private final List<String> schemas = new ArrayList<>();
 
+  List<String> schemas() {
+    return List.copyOf(schemas);
+  }
+
   /** Takes a statement that has succeeded. */
   void note(Words sql) throws SQLException {
     if (!sql.are(0, "CREATE") || isInFurtherSchema(sql)) {

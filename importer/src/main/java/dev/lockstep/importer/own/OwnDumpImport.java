@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a script of {@code lockstep dump}. The script is too large for one transaction, so a failed
@@ -34,9 +36,11 @@ public final class OwnDumpImport implements Import {
   private final Path file;
 
   private final CreatedObjects created = new CreatedObjects();
+  private final OldRoutines oldRoutines = new OldRoutines();
   private final ImportReport report = new ImportReport();
   private DumpFrame frame;
   private GuardSettings settings = GuardSettings.UPGRADED;
+  private String path = "public";
   private long tables;
   private long rows;
 
@@ -60,6 +64,8 @@ public final class OwnDumpImport implements Import {
       try {
         load(dump, connection, progress);
         if (frame.isStandardMode()) {
+          connection.setSchema("public");
+          oldRoutines.shortenPaths(connection);
           settings.giveTo(connection, wasEmpty, report);
         }
       } catch (SQLException e) {
@@ -100,16 +106,39 @@ public final class OwnDumpImport implements Import {
       if (words.are(0, "COPY") && dump.audience() == Audience.POSTGRESQL) {
         dump.skipRows();
       } else if (words.are(0, "COPY")) {
+        usePathFor(words, connection);
         rows += new CopiedRows(connection, words, frame.isStandardMode()).load(dump, advance);
         tables++;
       } else if (settings.after(words) != null) {
         settings = settings.after(words);
       } else if (dump.audience() != Audience.POSTGRESQL && words.size() > 0) {
+        usePathFor(words, connection);
         Words meant = frame.isStandardMode() ? meant(words, dump.audience(), connection) : words;
         execute(connection, meant.sql());
         created.note(meant);
       }
       advance.run();
+    }
+  }
+
+  /**
+   * Sets the search path for a statement. One that fills a table or materialized view runs the
+   * functions of its definition. These need the object's schema and {@code public} first, and may
+   * need any other.
+   */
+  private void usePathFor(Words sql, Connection connection) throws SQLException {
+    int name = sql.are(0, "COPY") ? 1 : 3;
+    String wanted = "public";
+    if (frame.isStandardMode() && sql.isOneOf(0, "COPY", "REFRESH")) {
+      String own = sql.isSymbol(name + 1, '.') ? sql.text(name, name + 1) : "public";
+      wanted =
+          Stream.concat(Stream.of(own, "public"), created.schemas().stream())
+              .distinct()
+              .collect(Collectors.joining(", "));
+    }
+    if (!wanted.equals(path)) {
+      execute(connection, "SET search_path = " + wanted);
+      path = wanted;
     }
   }
 
@@ -122,6 +151,8 @@ public final class OwnDumpImport implements Import {
               .formatted(SchemaNameView.NAME, Words.string(sql.unquoted(5))));
     } else if (frame.format() > 1) {
       return sql;
+    } else if (sql.are(0, "CREATE") && sql.isOneOf(1, "FUNCTION", "PROCEDURE")) {
+      return Words.of(oldRoutines.withWholePath(sql.sql()));
     }
     String keyed = ImpliedKey.declare(sql.sql());
     if (audience == Audience.LOCKSTEP_WITHOUT_DIALECT) {

@@ -42,12 +42,14 @@ public final class Catalog {
   private static final String SCHEMA_TABLE = "sqlite_schema";
 
   private final Connection connection;
-  private final ClientOptions options;
   private final boolean standard;
   private final Schema.Source source;
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final TableIndexes indexes = new TableIndexes(this);
   private final TableSamples samples;
+
+  /** Those of the session, except {@link #under} another path. */
+  private ClientOptions options;
 
   /** Null until it is needed in SQLite's mode, where most statements need no translation. */
   private Schema schema;
@@ -92,6 +94,22 @@ public final class Catalog {
   /** Returns the objects as the session's search path shows them. */
   public Namespace namespace() {
     return new Namespace(standardSchema(), standard ? options : ClientOptions.DEFAULT);
+  }
+
+  /** Work that translates statements. */
+  public interface Work {
+    void run() throws StatementException, SQLException;
+  }
+
+  /** Does some work with the search path of a routine's body in place of the session's. */
+  public void under(Namespace body, Work work) throws StatementException, SQLException {
+    ClientOptions before = options;
+    options = body.options();
+    try {
+      work.run();
+    } finally {
+      options = before;
+    }
   }
 
   /** See {@link Schema#name}. */

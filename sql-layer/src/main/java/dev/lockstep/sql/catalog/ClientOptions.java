@@ -41,6 +41,7 @@ public record ClientOptions(
                 definingZone,
                 isLimited,
                 closedSchemas.stream().map(SqlNames::quoted).toList(),
+                searchPath.isOfRoutine(),
                 searchPath.user() == null,
                 searchPath.user()),
             searchPath.names().stream())

@@ -5,11 +5,8 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the objects that names mean under one search path. All results are stored names. */
 public final class Namespace {
@@ -23,70 +20,100 @@ public final class Namespace {
     TRIGGER
   }
 
+  /** The kind of text whose names are looked up. */
+  private enum Text {
+    /** One that is translated for its session. */
+    WRITTEN,
+    /** One that is resolved already, so that each name means itself. */
+    RESOLVED,
+    /** A body that becomes part of a stored form. */
+    STORED
+  }
+
   private final Schema schema;
   private final ClientOptions options;
+  private final Text text;
+
+  /** The view or table whose definition has the text, or null. */
+  private final String definition;
+
   private final List<String> path;
 
   Namespace(Schema schema, ClientOptions options) {
+    this(schema, options, Text.WRITTEN, null);
+  }
+
+  private Namespace(Schema schema, ClientOptions options, Text text, String definition) {
     this.schema = schema;
     this.options = options;
-    Set<String> existing = new LinkedHashSet<>();
-    options.searchPath().expanded().stream()
+    this.text = text;
+    this.definition = definition;
+    this.path = existing(text == Text.RESOLVED ? SearchPath.PUBLIC : options.searchPath());
+  }
+
+  private List<String> existing(SearchPath schemas) {
+    return schemas.expanded().stream()
         .filter(name -> !options.closedSchemas().contains(name))
         .map(schema::schemaNamed)
         .filter(Objects::nonNull)
-        .forEach(existing::add);
-    this.path = List.copyOf(existing);
+        .distinct()
+        .toList();
   }
 
-  /** Returns the namespace of the same session under another path. */
-  public Namespace under(List<String> schemas) {
-    return new Namespace(schema, options.with(options.searchPath().with(schemas)));
-  }
-
-  /**
-   * Returns the namespace of a routine's body, if this is that of its caller. The routine's own
-   * schema is always searched. A routine with more rights than its caller searches it and {@code
-   * public} first, so that the caller cannot turn it against the tables of another schema.
-   */
+  /** Returns the namespace of a routine's body, if this is that of its caller. */
   public Namespace inside(Routine routine) {
-    if (routine.kind() == Routine.Kind.DO) {
-      return this;
-    }
-    if (routine.isSecurityDefiner() && !options.closedSchemas().isEmpty()) {
-      return new Namespace(schema, options.ofOwner()).inside(routine);
-    }
-    String own = QualifiedName.ofStored(routine.name()).schema();
-    if (routine.searchPath() != null) {
-      return under(concat(routine.searchPath(), List.of(own)));
-    }
-    return under(
-        routine.isSecurityDefiner() && !routine.isTriggerFunction()
-            ? concat(List.of(own, Schema.PUBLIC), path)
-            : concat(path, List.of(own)));
+    return inside(routine, null);
   }
 
-  /** Returns the caller's namespace for a trigger's function, which has all rights. */
-  public Namespace firing(FunctionTrigger trigger) {
-    List<String> first =
-        List.of(
-            QualifiedName.ofStored(trigger.table()).schema(),
-            QualifiedName.ofStored(trigger.function()).schema(),
-            Schema.PUBLIC);
-    return under(concat(first, path));
+  /** Like {@link #inside(Routine)}, for the function of a trigger, which may be null. */
+  public Namespace inside(Routine routine, FunctionTrigger trigger) {
+    List<String> declared = schema.pathOf(routine);
+    SearchPath caller = options.searchPath();
+    ClientOptions acting = routine.isSecurityDefiner() ? options.ofOwner() : options;
+    Text body = text == Text.STORED ? text : Text.WRITTEN;
+    if (declared == null) {
+      // A definition cannot know its users' paths. They are likely to have the routine's schema.
+      SearchPath same =
+          text == Text.STORED
+              ? caller.with(SearchPath.joined(caller.names(), List.of(schemaOf(routine.name()))))
+              : caller;
+      return new Namespace(schema, acting.with(same), body, definition);
+    }
+    List<String> names =
+        declared.stream()
+            .map(name ->
+                trigger != null && name.equals(SearchPath.TABLE) ? schemaOf(trigger.table()) : name)
+            .toList();
+    SearchPath outer = definition == null ? caller : homeOf(definition);
+    return new Namespace(schema, acting.with(outer.inside(names)), body, null);
   }
 
-  private static List<String> concat(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
+  private static String schemaOf(String stored) {
+    return QualifiedName.ofStored(stored).schema();
+  }
+
+  private SearchPath homeOf(String stored) {
+    return options.searchPath().with(List.of(schemaOf(stored), Schema.PUBLIC));
   }
 
   /**
-   * Returns the namespace of the routines that are folded into a stored object. It is the same for
-   * all sessions, because any of them may translate the object again.
+   * Returns the namespace in which routines are folded into the stored form of a view or table. It
+   * is the same for all sessions, because any of them may translate the object again.
    */
   public Namespace ofDefinition(String stored) {
-    return new Namespace(schema, options.ofOwner())
-        .under(List.of(QualifiedName.ofStored(stored).schema(), Schema.PUBLIC));
+    return new Namespace(schema, options.ofOwner().with(homeOf(stored)), Text.STORED, stored);
+  }
+
+  /** Returns the namespace that PostgreSQL gives those routines: that of the object's user. */
+  public Namespace using(String stored) {
+    return new Namespace(schema, options, Text.WRITTEN, stored);
+  }
+
+  /** Whether {@link #using} an object may find other objects than its stored form has. */
+  public boolean mayDifferFromDefinitions() {
+    return text != Text.STORED
+        && !schema.routines().isEmpty()
+        && (schema.schemas().size() > 1 || !isPublicOnly());
   }
 
   public Schema schema() {
@@ -102,6 +129,14 @@ public final class Namespace {
     return path;
   }
 
+  /** Returns the schemas that {@code current_schemas} shows, with the second name of public. */
+  public List<String> shownPath() {
+    SearchPath all = options.searchPath();
+    return existing(all.with(all.afterCaller())).stream()
+        .map(each -> each.equals(Schema.PUBLIC) ? schema.name() : each)
+        .toList();
+  }
+
   /** Whether every name without a schema is its own stored name. */
   public boolean isPublicOnly() {
     return path.equals(List.of(Schema.PUBLIC));
@@ -113,7 +148,8 @@ public final class Namespace {
   }
 
   /**
-   * Returns the object that a name means, or null if there is none.
+   * Returns the object that a name means, or null if there is none. Overloads in several schemas
+   * have a {@linkplain Routines#jointName joint name}.
    *
    * @param qualifier null to search the path
    */
@@ -125,6 +161,11 @@ public final class Namespace {
       return stored != null && exists(space, stored) ? stored : null;
     } else if (space == Space.RELATION && schema.temporaryNames().contains(SqlNames.lower(name))) {
       return name;
+    } else if (space == Space.ROUTINE && path.size() > 1) {
+      // A caller must not add a better overload to those that a routine's own schemas have.
+      SearchPath all = options.searchPath();
+      String own = schema.routines().jointName(existing(all.with(all.beforeCaller())), name);
+      return own != null ? own : schema.routines().jointName(path, name);
     }
     return path.stream()
         .map(each -> new QualifiedName(each, name).stored())
@@ -145,14 +186,20 @@ public final class Namespace {
     return stored == null ? List.of() : schema.routines().named(stored);
   }
 
-  /** Returns the namespace of a text that has stored names, each of which means itself. */
+  /**
+   * Returns the namespace of a text that has stored names, each of which means itself. The routines
+   * that it calls still inherit the path.
+   */
   public Namespace ofStoredNames() {
-    return under(List.of(Schema.PUBLIC));
+    return new Namespace(schema, options, Text.RESOLVED, definition);
   }
 
   /** Whether an object's name finds it without its schema. */
   public boolean isVisible(Space space, String stored) {
-    return SqlNames.same(stored, find(space, null, QualifiedName.localPart(stored)));
+    String found = find(space, null, QualifiedName.localPart(stored));
+    return space == Space.ROUTINE && found != null
+        ? Routines.partsOf(found).stream().anyMatch(each -> SqlNames.same(stored, each))
+        : SqlNames.same(stored, found);
   }
 
   /** Whether an object has this stored name. */

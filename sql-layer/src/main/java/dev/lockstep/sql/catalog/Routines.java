@@ -4,16 +4,24 @@ import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The routines and function triggers of one {@link Schema}. Names are compared without case. */
 public final class Routines {
+
+  /** U+2223 stands between the schemas of a {@link #jointName}. Like ∷, it is a letter to SQL. */
+  private static final String OR = "∣";
 
   /** The routines of each name in lower case. */
   private final Map<String, List<SchemaObject>> overloads = new TreeMap<>();
@@ -58,7 +66,7 @@ public final class Routines {
 
   /** Returns the routine of a name that has no inputs, as a trigger calls it; or null. */
   public Routine withoutInputs(String name) {
-    return named(name).stream().filter(each -> each.inputs().isEmpty()).findAny().orElse(null);
+    return named(name).stream().filter(each -> each.inputs().isEmpty()).findFirst().orElse(null);
   }
 
   public List<Routine> all() {
@@ -67,7 +75,70 @@ public final class Routines {
 
   /** Returns the objects of the routines of a name. */
   public List<SchemaObject> objects(String name) {
-    return List.copyOf(overloads.getOrDefault(SqlNames.lower(name), List.of()));
+    List<SchemaObject> plain = overloads.get(SqlNames.lower(name));
+    return plain != null ? List.copyOf(plain) : isJoint(name) ? visible(partsOf(name)) : List.of();
+  }
+
+  /**
+   * Returns one name for all routines that a plain name means on a path, or null if there is none.
+   * That is a stored name if they are in one schema, and else one like {@code billing∣public∷f}.
+   */
+  String jointName(List<String> path, String name) {
+    List<String> found =
+        path.stream()
+            .map(each -> new QualifiedName(each, name).stored())
+            .filter(this::has)
+            .toList();
+    if (found.size() < 2) {
+      return found.isEmpty() ? null : found.getFirst();
+    }
+    List<SchemaObject> visible = visible(found);
+    String schemas =
+        path.stream()
+            .filter(
+                schema -> visible.stream().anyMatch(each -> SqlNames.same(each.schema(), schema)))
+            .collect(Collectors.joining(OR));
+    return new QualifiedName(schemas, name).stored();
+  }
+
+  /** Whether a name stands for the routines of several schemas. */
+  public static boolean isJoint(String name) {
+    return name.contains(OR) && QualifiedName.ofStored(name).schema().contains(OR);
+  }
+
+  /** Returns the stored names that a name joins, in the order of the path. */
+  public static List<String> partsOf(String name) {
+    QualifiedName joint = QualifiedName.ofStored(name);
+    return Stream.of(joint.schema().split(OR, -1))
+        .map(schema -> new QualifiedName(schema, joint.name()).stored())
+        .toList();
+  }
+
+  /**
+   * Leaves out each routine whose inputs are spelled like an earlier one's. Other spellings of the
+   * same types are left to the choice of an overload.
+   */
+  private List<SchemaObject> visible(List<String> names) {
+    Set<List<String>> signatures = new HashSet<>();
+    List<SchemaObject> visible = new ArrayList<>();
+    for (String name : names) {
+      for (SchemaObject object : overloads.getOrDefault(SqlNames.lower(name), List.of())) {
+        List<Routine.Parameter> inputs = object.routine().inputs();
+        if (signatures.add(
+            inputs.stream().map(each -> SqlNames.lower(each.type().text())).toList())) {
+          visible.add(object);
+        }
+      }
+    }
+    return List.copyOf(visible);
+  }
+
+  /** Whether another schema has a routine with the same plain name. */
+  public boolean hasNamesake(String name) {
+    String plain = SqlNames.lower(QualifiedName.localPart(name));
+    return overloads.keySet().stream()
+        .anyMatch(
+            each -> !SqlNames.same(each, name) && QualifiedName.localPart(each).equals(plain));
   }
 
   /** Returns the object of a stored routine. */

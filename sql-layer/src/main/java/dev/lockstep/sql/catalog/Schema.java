@@ -2,6 +2,7 @@ package dev.lockstep.sql.catalog;
 
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,8 @@ public final class Schema {
 
   private final Supplier<List<MaterializedView>> materializedViews =
       Lazy.of(this::findMaterializedViews);
+
+  private final Supplier<OldPaths> oldPaths = Lazy.of(() -> new OldPaths(this));
 
   public Schema(List<SchemaObject> objects) {
     this.objects = List.copyOf(objects);
@@ -254,6 +257,15 @@ public final class Schema {
 
   public Routines routines() {
     return routines.get();
+  }
+
+  /** Returns the search path of a routine's body, or null if it has that of its caller. */
+  public List<String> pathOf(Routine routine) {
+    boolean isOld =
+        routine.kind() != Routine.Kind.DO
+            && routines().objects(routine.name()).stream()
+                .anyMatch(each -> each.hasOldPath() && each.routine().sql().equals(routine.sql()));
+    return isOld ? oldPaths.get().of(routine) : routine.searchPath();
   }
 
   /** Returns all sequences, including the counters of tables. */

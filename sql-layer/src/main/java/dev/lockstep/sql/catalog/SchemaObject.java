@@ -182,6 +182,9 @@ public interface SchemaObject {
   /** Returns what an object of the kind {@link Kind#ROUTINE} defines. */
   Routine routine();
 
+  /** Whether this is a routine whose definition does not tell its {@linkplain OldPaths path}. */
+  boolean hasOldPath();
+
   /** Returns what an object of the kind {@link Kind#FUNCTION_TRIGGER} defines. */
   FunctionTrigger functionTrigger();
 

@@ -169,13 +169,15 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
 
   @Override
   public AnalyzedStatement translate(String sql) throws StatementException, SQLException {
-    AnalyzedStatement translation = compiler.sqlite().bodies().get(sql);
+    // The functions and triggers that are folded into the statement inherit its path.
+    String key = compiler.mode().catalog().options().key() + sql;
+    AnalyzedStatement translation = compiler.sqlite().bodies().get(key);
     if (translation == null) {
       int catalogReads = compiler.mode().catalogReads();
       translation = translateAnew(sql);
       // Each call must count its reads of the catalog.
       if (catalogReads == compiler.mode().catalogReads()) {
-        compiler.sqlite().bodies().put(sql, translation);
+        compiler.sqlite().bodies().put(key, translation);
       }
     }
     return translation;
@@ -199,6 +201,11 @@ record CallCompiler(StatementCompiler compiler) implements StatementTranslator {
     translate(view.reading());
     List<AnalyzedStatement> writes = new ArrayList<>();
     for (String write : List.of(view.emptying(), view.filling())) {
+      if (!new Expansion(compiler).folded(write).equals(write)) {
+        throw Refusal.unsupported(
+            "a trigger cannot refresh %s on this search path; give its functions their own SET search_path"
+                .formatted(view.name()));
+      }
       writes.add(new Lowering(compiler).ofStatement(Expansion.parse(write)).asEmptying());
     }
     return writes;

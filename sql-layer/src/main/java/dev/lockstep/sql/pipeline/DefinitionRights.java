@@ -6,8 +6,10 @@ import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.MaterializedView;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.ObjectId;
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.routine.fold.BodyRights;
@@ -74,11 +76,17 @@ final class DefinitionRights {
           toCreate(table.head())
               .and(ofClauses(table.clauses()))
               .and(ofParts(table, table.head().name()));
-      case Definition.CreateTableAs table -> toCreate(table.head()).and(toRun(table.query()));
+      case Definition.CreateTableAs table ->
+          toCreate(table.head()).and(toRun(table.query(), catalog.namespace()));
       case Definition.CreateView view -> toCreate(view.head());
       case Definition.CreateMaterializedView view ->
-          toCreate(view.head()).and(view.withData() ? toRun(view.query()) : NOTHING);
-      case Definition.Refresh refresh -> toRefresh(refresh.name().name(), catalog);
+          toCreate(view.head())
+              .and(
+                  view.withData()
+                      ? toRun(view.query(), catalog.namespace().using(view.head().name().name()))
+                      : NOTHING);
+      case Definition.Refresh refresh ->
+          toRefresh(refresh.name().name(), catalog).and(toFollowPath(refresh));
       case Definition.CreateIndex index ->
           objects
               .toAlter(index.table().name())
@@ -111,6 +119,16 @@ final class DefinitionRights {
         : RequiredRights.toUse(view.query().name(), Privilege.SELECT.bit());
   }
 
+  /** On the session's path, the functions of the query may find other tables. */
+  private RequiredRights toFollowPath(Definition.Refresh refresh)
+      throws StatementException, SQLException {
+    MaterializedView view = catalog.schema().materializedView(refresh.name().name());
+    return view == null || !refresh.withData() || !catalog.namespace().mayDifferFromDefinitions()
+        ? NOTHING
+        : BodyRights.ofCalls(view.reading(), catalog, translator)
+            .as(Actor.ownerOf(SqlNames.lower(view.name())));
+  }
+
   private RequiredRights toCreate(Definition.Head head) throws SQLException {
     String name = head.name().name();
     boolean isTemporary =
@@ -121,8 +139,9 @@ final class DefinitionRights {
     return head.orReplace() ? toCreate.and(objects.toAlter(name)) : toCreate;
   }
 
-  private RequiredRights toRun(QueryTree query) throws StatementException, SQLException {
-    return BodyRights.ofQuery(query.span().in(sql), catalog, translator)
+  private RequiredRights toRun(QueryTree query, Namespace caller)
+      throws StatementException, SQLException {
+    return BodyRights.ofQuery(query.span().in(sql), caller, catalog, translator)
         .and(objects.toDrawAllIn(sql));
   }
 

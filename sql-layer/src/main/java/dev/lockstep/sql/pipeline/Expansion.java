@@ -2,6 +2,7 @@ package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.ddl.plan.SequenceCalls;
 import dev.lockstep.sql.lower.analytical.QueryTranslation;
+import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -33,6 +34,11 @@ record Expansion(StatementCompiler compiler) implements Translator {
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
     }
+  }
+
+  /** Returns a statement with the bodies of the functions that it calls, also through views. */
+  String folded(String sql) throws StatementException, SQLException {
+    return new FunctionFolding(compiler.mode().catalog(), this).fold(parse(sql));
   }
 
   @Override

@@ -26,6 +26,7 @@ import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.RoleList;
 import dev.lockstep.sql.runtime.stored.StoredDefinition;
 import dev.lockstep.sql.syntax.Definition;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -256,7 +257,8 @@ final class ScriptSchema implements Workspace, AutoCloseable {
   public AnalyzedStatement compileWithoutTriggers(String write)
       throws StatementException, SQLException {
     schema();
-    return compiler.compileOrRefuse(StatementShape.of(new Expansion(compiler).lower(write)));
+    Expansion expansion = new Expansion(compiler);
+    return compiler.compileOrRefuse(StatementShape.of(expansion.lower(expansion.folded(write))));
   }
 
   @Override
@@ -290,8 +292,11 @@ final class ScriptSchema implements Workspace, AutoCloseable {
     schema();
     Catalog catalog = compiler.mode().catalog();
     String sql = RoutineCall.withPositionalArguments(definition, catalog.routines());
-    DefinitionFolding table =
-        new DefinitionFolding(Expansion.parse(sql), catalog, new Expansion(compiler));
+    ParsedStatement parsed = Expansion.parse(sql);
+    if (parsed.tree() instanceof Definition.CreateMaterializedView view) {
+      return functionsIn(view.query().span().in(sql));
+    }
+    DefinitionFolding table = new DefinitionFolding(parsed, catalog, new Expansion(compiler));
     return table.fold().equals(sql)
         ? new FunctionFolding(catalog, new Expansion(compiler)).calledBy(definition)
         : table.called();

@@ -16,6 +16,7 @@ import dev.lockstep.sql.pipeline.statement.ModeEffects;
 import dev.lockstep.sql.routine.fold.DefinitionFolding;
 import dev.lockstep.sql.routine.fold.FunctionFolding;
 import dev.lockstep.sql.routine.fold.LateDefaults;
+import dev.lockstep.sql.routine.fold.PathRestrictions;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.routine.trigger.DerivedRights;
 import dev.lockstep.sql.routine.trigger.TableChange;
@@ -118,7 +119,8 @@ final class StandardModeCompiler {
       Catalog catalog = compiler.mode().catalog();
       statement =
           expansion.next(statement, new DefinitionFolding(statement, catalog, expansion).fold());
-      statement = expansion.next(statement, LateDefaults.writtenInto(statement, catalog));
+      statement =
+          expansion.next(statement, LateDefaults.writtenInto(statement, catalog, expansion));
       FunctionFolding functions = new FunctionFolding(catalog, expansion);
       statement = expansion.next(statement, functions.fold(statement));
       statement = expansion.of(statement);
@@ -133,6 +135,7 @@ final class StandardModeCompiler {
       AnalyzedStatement folded = withTriggers(written.tree(), lowered, triggers);
       DerivedRights.collect(written.tree().explained(), triggers);
       checkMaterializedViews(folded);
+      checkPath(written.tree(), folded);
       return List.of(
           functions.hasFolded()
                   || !folded.sql().equals(lowered.sql())
@@ -175,6 +178,19 @@ final class StandardModeCompiler {
           TableNames.of(compiler.connection(), program.readRoots(), List.of()),
           TableNames.of(compiler.connection(), program.writtenRoots(), List.of()),
           schema);
+    }
+  }
+
+  private void checkPath(StatementTree written, AnalyzedStatement statement)
+      throws StatementException, SQLException {
+    Catalog catalog = compiler.mode().catalog();
+    if (statement.kind() == StatementKind.DML && catalog.namespace().mayDifferFromDefinitions()) {
+      Program program = compiler.sqlite().programs().of(statement.sql());
+      new PathRestrictions(catalog, new Expansion(compiler))
+          .check(
+              written,
+              TableNames.of(compiler.connection(), program.writtenRoots(), List.of()),
+              program.triggers());
     }
   }
 

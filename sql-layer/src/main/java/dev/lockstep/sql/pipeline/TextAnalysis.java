@@ -15,6 +15,7 @@ import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.CallerView;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.resolve.JointNames;
 import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.block.Script;
 import dev.lockstep.sql.routine.procedure.Stepwise;
@@ -312,7 +313,7 @@ public final class TextAnalysis implements AutoCloseable {
       plain = resolved(MaterializedViewRules.withTableKeyword(plain, schema.namespace()));
       plain = present.clientText().withFoldedNames(plain);
       return DEFINITION.matcher(plain).lookingAt()
-          ? Respelling.ofDefinition(plain)
+          ? withChosenOverloads(Respelling.ofDefinition(plain))
           : SelectInto.asDefinition(plain);
     } else if (piece.indexOf(';') >= 0 && StatementSplitter.splitAsSqlite(piece).size() > 1) {
       // SQLite would ignore all that follows the semicolon.
@@ -320,6 +321,15 @@ public final class TextAnalysis implements AutoCloseable {
           Refusal.SYNTAX, "dollar quotes, arrays and escaped quotes need the standard mode");
     }
     return piece;
+  }
+
+  private String withChosenOverloads(String definition) throws StatementException, SQLException {
+    return schema.namespace().path().size() > 1
+            && JointNames.areIn(definition)
+            && !RoutineCommandParser.isCommand(definition)
+            && SchemaChanges.commandIn(definition) == null
+        ? JointNames.bound(definition, schema::functionsIn)
+        : definition;
   }
 
   private String resolved(String piece) throws StatementException, SQLException {

@@ -18,6 +18,7 @@ import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.syntax.WritingWith;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.syntax.routine.RoutineType;
+import dev.lockstep.sql.syntax.text.ClientTokens;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -40,7 +41,23 @@ public final class NameResolution {
       Pattern.compile(
           "(?is)(CREATE|ALTER|DROP|COMMENT)\\b.*?(\\.|FUNCTION|PROCEDURE|current_schema)");
 
+  /** Follows the first token of a statement that has stored names. */
+  private static final String RESOLVED = " /*stored names*/";
+
   private NameResolution() {}
+
+  /** Keeps a statement from being resolved a second time. What it calls still gets the path. */
+  public static String markedAsResolved(String sql) {
+    int end = ClientTokens.of(sql).getFirst().end();
+    return sql.substring(0, end) + RESOLVED + sql.substring(end);
+  }
+
+  private static boolean isResolved(String sql) {
+    return sql.contains(RESOLVED)
+        && ClientTokens.of(sql).stream()
+            .limit(1)
+            .anyMatch(first -> sql.startsWith(RESOLVED, first.end()));
+  }
 
   /**
    * Resolves a statement.
@@ -49,6 +66,9 @@ public final class NameResolution {
    *     and a later stage might therefore take a name for that of another object
    */
   public static String ofStatement(String written, Namespace namespace) throws StatementException {
+    if (isResolved(written)) {
+      return written;
+    }
     String sql = BUILT_IN.matcher(written).find() ? Prefixes.withoutBuiltIn(written) : written;
     if (namespace.isPublicOnly() && !mentionsSchema(sql, namespace.schema()) && !isChecked(sql)) {
       return sql;
@@ -63,7 +83,8 @@ public final class NameResolution {
   /** Resolves a statement of a routine's body. */
   public static String ofBody(String written, Namespace namespace) throws StatementException {
     try {
-      return ofStatement(written, namespace);
+      return ofStatement(
+          OwnPathSetting.writtenInto(written, namespace.options().searchPath()), namespace);
     } catch (StatementException e) {
       throw MissingFeatures.explain(written, e).withoutPlace();
     }

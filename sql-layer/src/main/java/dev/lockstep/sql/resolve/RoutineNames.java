@@ -2,8 +2,10 @@ package dev.lockstep.sql.resolve;
 
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Namespace.Space;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.resolve.StatementNames.Name;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
@@ -74,7 +76,14 @@ record RoutineNames(StatementNames names, Words words) {
         expression(new Words.Range(i + 2, words.close(i + 1)));
         i = words.close(i + 1);
       } else if (words.are(i, "EXECUTE")) {
-        names.useOrBuiltIn(names.at(i + 2), Space.ROUTINE);
+        String function = names.useOrBuiltIn(names.at(i + 2), Space.ROUTINE);
+        if (function != null && Routines.isJoint(function)) {
+          Routine meant = names.namespace.schema().routines().withoutInputs(function);
+          names.replace(
+              names.at(i + 2).tokens(),
+              SqlNames.quoted(
+                  meant == null ? Routines.partsOf(function).getFirst() : meant.name()));
+        }
         return;
       }
     }
@@ -164,7 +173,9 @@ record RoutineNames(StatementNames names, Words words) {
   private void expression(Words.Range tokens) throws StatementException {
     if (tokens.size() > 0 && tokens.end() <= words.size()) {
       String written = words.text(tokens);
-      names.replace(tokens, NameResolution.ofExpression(written, names.namespace));
+      String resolved = NameResolution.ofExpression(written, names.namespace);
+      JointNames.refuseIn(resolved);
+      names.replace(tokens, resolved);
     }
   }
 

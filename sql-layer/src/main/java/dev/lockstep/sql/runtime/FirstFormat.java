@@ -244,5 +244,8 @@ public final class FirstFormat {
   /** Objects have owners, and replicas keep rights with their objects. */
   public static final int OWNERS = 7;
 
+  /** A routine's search path can name that of its caller, and the schema of a trigger's table. */
+  public static final int RELATIVE_PATHS = 7;
+
   private FirstFormat() {}
 }

@@ -157,7 +157,7 @@ public record FunctionCallers(SchemaPatch patch, Routine function) {
 
   private boolean callsThisOverload(String text) throws StatementException, SQLException {
     Routines routines = patch.workspace().catalog().routines();
-    if (!routines.isOverloaded(function.name())) {
+    if (!routines.isOverloaded(function.name()) && !routines.hasNamesake(function.name())) {
       return true;
     }
     List<String> called = calledBy(text);
@@ -197,7 +197,7 @@ public record FunctionCallers(SchemaPatch patch, Routine function) {
       }
       for (Routine called : names.routinesAt(words, i)) {
         Namespace inside = caller.inside(called);
-        if (visited.add(called.sql())
+        if (visited.add(called.sql() + inside.path())
             && (SqlNames.same(function.name(), called.name())
                 || calls(called.sql(), names.ofStoredNames(), caller, visited)
                 || calls(called.source(), inside, inside, visited))) {

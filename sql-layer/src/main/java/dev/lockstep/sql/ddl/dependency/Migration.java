@@ -10,6 +10,7 @@ import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -36,7 +37,8 @@ import java.util.regex.Pattern;
 /**
  * Gives the views and triggers of earlier releases, and of SQLite's kind, the present translation.
  * The stored forms are overwritten in place, so that order, OIDs, grants and comments stay. Of a
- * table, only the texts of its {@link UtcDefault}s change. No row is visited.
+ * table, only the texts of its {@link UtcDefault}s change. A routine gets the search path that it
+ * has had as a clause. No row is visited.
  */
 public final class Migration {
   /** The two forms of a view or trigger after its migration. */
@@ -58,7 +60,9 @@ public final class Migration {
     return outdated(catalog).stream()
         .map(object ->
             "ALTER %s %s MIGRATE"
-                .formatted(SqlNames.upper(object.stored().type()), SqlNames.quoted(object.name())))
+                .formatted(
+                    SqlNames.upper(object.stored().type()),
+                    SqlNames.quoted(object.stored().name())))
         .toList();
   }
 
@@ -92,7 +96,7 @@ public final class Migration {
     return object.kind() == Kind.TABLE
         ? CLOCK.matcher(object.stored().sql()).find()
             && !truthfulDefaults(object, catalog).isEmpty()
-        : !object.row().hasPresentDialect() && hasSource(object);
+        : object.hasOldPath() || (!object.row().hasPresentDialect() && hasSource(object));
   }
 
   private static boolean hasSource(SchemaObject object) {
@@ -136,6 +140,10 @@ public final class Migration {
       return null;
     } else if (object.kind() == Kind.TABLE) {
       return migrateDefaults(object);
+    } else if (object.hasOldPath()) {
+      List<String> path = workspace.model().pathOf(object.routine());
+      patch.set(object.stored(), RoutineView.of(object).withPath(path).sql(), null);
+      return null;
     }
     Forms forms = translate(object);
     if (forms == null) {

@@ -60,7 +60,8 @@ final class MaterializedViewChanges {
     Words words = Words.of(sql);
     int next = view.head().name().span().endToken(words.tokens());
     String columns = view.columns().isEmpty() ? "" : " " + words.text(next, words.close(next) + 1);
-    String table = "CREATE TABLE " + sql.substring(start, view.query().span().end());
+    String table =
+        "CREATE TABLE " + sql.substring(start, view.query().span().end()) + " WITH NO DATA";
     try {
       written.createWithoutRows(table, (Definition) SqlTexts.tryParse(table, Dialect.EXTENDED));
     } catch (StatementException e) {

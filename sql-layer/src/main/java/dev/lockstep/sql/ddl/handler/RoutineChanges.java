@@ -1,6 +1,7 @@
 package dev.lockstep.sql.ddl.handler;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.ddl.dependency.FunctionCallers;
 import dev.lockstep.sql.ddl.dependency.SchemaPatch;
 import dev.lockstep.sql.ddl.dependency.Workspace;
@@ -29,6 +30,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Carries out the statements on functions and procedures. */
 final class RoutineChanges {
@@ -53,14 +55,23 @@ final class RoutineChanges {
     }
     RoutineCommand command = RoutineCommandParser.parse(sql);
     if (command instanceof RoutineCommand.Create create) {
-      create(create.routine(), create.orReplace());
+      create(create.routine(), create.orReplace(), false);
     } else if (command instanceof RoutineCommand.Drop drop) {
       drop(drop);
     } else if (command instanceof RoutineCommand.Rename rename) {
-      rename(existing(rename.routine()), rename.newName());
+      Routine routine = existing(rename.routine());
+      String name = rename.newName();
+      rename(
+          routine,
+          Routines.isJoint(name)
+              ? QualifiedName.beside(routine.name(), QualifiedName.localPart(name))
+              : name);
     } else if (command instanceof RoutineCommand.Alter alter) {
+      RoutineView old = viewOf(existing(alter.routine()));
       create(
-          RoutineParser.routine(existing(alter.routine()).sql() + " " + alter.attributes()), true);
+          RoutineParser.routine(old.definition() + " " + alter.attributes()),
+          true,
+          old.hasOldPath());
     } else if (command instanceof RoutineCommand.SetOwner owner) {
       String view = Words.name(viewOf(existing(owner.routine())).name());
       workspace.add(
@@ -91,7 +102,8 @@ final class RoutineChanges {
     store.put(view);
   }
 
-  private void create(Routine routine, boolean orReplace) throws StatementException, SQLException {
+  private void create(Routine routine, boolean orReplace, boolean hasOldPath)
+      throws StatementException, SQLException {
     Catalog catalog = store.catalog();
     Signatures signatures = new Signatures(catalog);
     String name = routine.name();
@@ -103,15 +115,21 @@ final class RoutineChanges {
       add(
           new RoutineView(
               viewNameFor(name, resolved), definition, null, !routine.isSecurityDefiner()));
+      if (store.routines().hasNamesake(name)) {
+        // The bodies that are folded into stored forms may find this routine from now on.
+        new FunctionCallers(patch, resolved).replace(() -> null, steps);
+      }
       return;
     }
     signatures.checkReplacement(old, routine);
     RoutineView view = viewOf(old);
     boolean gainsRights = routine.isSecurityDefiner() && !old.isSecurityDefiner();
     RoutineView replacement =
-        new RoutineView(view.name(), definition, view.comment(), view.isEnabled() && !gainsRights);
+        new RoutineView(
+            view.name(), definition, view.comment(), view.isEnabled() && !gainsRights, hasOldPath);
     // A repeated migration should rebuild no index.
-    if (definition.equals(view.definition())) {
+    if (definition.equals(view.definition())
+        && (hasOldPath || Objects.equals(catalog.schema().pathOf(old), old.searchPath()))) {
       store.put(replacement);
       return;
     }
@@ -201,7 +219,11 @@ final class RoutineChanges {
     RoutineView view = viewOf(routine);
     add(
         new RoutineView(
-            viewName, new RoutineText(routine).definition(name), view.comment(), view.isEnabled()));
+            viewName,
+            new RoutineText(routine).definition(name),
+            view.comment(),
+            view.isEnabled(),
+            view.hasOldPath()));
     for (FunctionTrigger trigger : store.triggersCalling(routine)) {
       store.replace(trigger, trigger.withFunction(name));
     }

@@ -115,7 +115,8 @@ record RoutineDependencies(RoutineStore store, Definer steps) {
               view.name(),
               new RoutineText(routine, renamed).definition(routine.name()),
               view.comment(),
-              view.isEnabled()));
+              view.isEnabled(),
+              view.hasOldPath()));
     }
   }
 

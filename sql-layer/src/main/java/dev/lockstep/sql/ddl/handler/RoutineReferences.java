@@ -55,6 +55,11 @@ public record RoutineReferences(Catalog catalog) {
         found.add(routine);
       }
     }
+    if (reference.parameters() != null && !found.isEmpty()) {
+      // Of equal signatures, the first on the path hides the others.
+      String first = found.getFirst().name();
+      found.removeIf(each -> !SqlNames.same(first, each.name()));
+    }
     if (found.size() > 1) {
       throw Refusal.of(
           SqlState.AMBIGUOUS_FUNCTION,

@@ -65,6 +65,9 @@ public final class Program {
   private static final Set<String> AUXILIARY_FUNCTIONS =
       Set.of("bm25", "highlight", "snippet", "fts5_get_locale");
 
+  /** Precedes the trigger's name in the first instruction of its program. */
+  private static final String TRIGGER_COMMENT = "-- TRIGGER ";
+
   private static final int LISTING_BYTES_MAX = 64 << 10;
 
   /** About how much memory an instruction takes, without the text of its operand P4. */
@@ -79,6 +82,7 @@ public final class Program {
   private final Map<Integer, Integer> rootsByCursor = new HashMap<>();
   private final Map<Integer, Set<Integer>> columnsByRoot = new HashMap<>();
   private final Set<Integer> writtenRoots = new HashSet<>();
+  private final Set<String> triggers = new HashSet<>();
   private final Set<String> functions = new HashSet<>();
   private final Map<Integer, String> virtualCursors = new HashMap<>();
   private final Set<String> virtualTables = new HashSet<>();
@@ -160,6 +164,11 @@ public final class Program {
     return false;
   }
 
+  /** Returns the names of SQLite's triggers that the statement may fire. */
+  public Set<String> triggers() {
+    return Collections.unmodifiableSet(triggers);
+  }
+
   private void add(Instruction op) {
     int p1 = op.p1();
     int p2 = op.p2();
@@ -169,7 +178,12 @@ public final class Program {
     values.add(op);
     estimator.add(op);
     switch (opcode) {
-      case "Init" -> programs++;
+      case "Init" -> {
+        programs++;
+        if (op.p4() != null && op.p4().startsWith(TRIGGER_COMMENT)) {
+          triggers.add(op.p4().substring(TRIGGER_COMMENT.length()));
+        }
+      }
       case "Transaction" -> {
         writes |= p1 == MAIN && p2 != 0;
         writesAttached |= p1 == ATTACHED && p2 != 0;

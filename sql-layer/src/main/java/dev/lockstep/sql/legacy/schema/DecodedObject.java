@@ -329,6 +329,11 @@ final class DecodedObject implements SchemaObject {
   }
 
   @Override
+  public boolean hasOldPath() {
+    return routineView != null && routineView.hasOldPath();
+  }
+
+  @Override
   public FunctionTrigger functionTrigger() {
     return functionTrigger.get();
   }

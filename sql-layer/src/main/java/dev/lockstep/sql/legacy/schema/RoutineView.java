@@ -1,6 +1,7 @@
 package dev.lockstep.sql.legacy.schema;
 
 import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.function.FormatGate;
@@ -9,9 +10,11 @@ import dev.lockstep.sql.runtime.trigger.RowEvents;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
+import dev.lockstep.sql.syntax.routine.RoutineText;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param definition the CREATE statement
  * @param comment that of COMMENT ON, or null
  * @param isEnabled whether a trigger fires, or whether every user may call a routine
+ * @param hasOldPath whether a release up to 0.5.0 has stored the routine, which then lacks a mark
  */
 public record RoutineView(
-    String name, String definition, @Nullable String comment, boolean isEnabled) {
+    String name,
+    String definition,
+    @Nullable String comment,
+    boolean isEnabled,
+    boolean hasOldPath) {
   public static final String ROUTINE_PREFIX = "lockstep_routine_";
   public static final String TRIGGER_PREFIX = InternalTables.TRIGGER_VIEW_PREFIX;
 
@@ -40,8 +48,18 @@ public record RoutineView(
       FormatGate.mark(
           FirstFormat.STEPWISE_ROUTINES,
           "a routine with DDL, SET, LOCK, a cursor or the rows of an EXECUTE");
+  private static final String RELATIVE_MARK =
+      FormatGate.mark(FirstFormat.RELATIVE_PATHS, "$caller or $table in a search path");
+
+  /** Says that a body searches only the path that PostgreSQL would. Every format may hold it. */
+  private static final String PATH_MARK = ", /*standard path*/ ";
+
   private static final int TOKENS = 24;
   private static final Pattern TABLE_LENGTH = Pattern.compile(TRIGGER_PREFIX + "(\\d{1,9})_");
+
+  public RoutineView(String name, String definition, @Nullable String comment, boolean isEnabled) {
+    this(name, definition, comment, isEnabled, false);
+  }
 
   public static String nameOf(String routine) {
     return ROUTINE_PREFIX + SqlNames.lower(routine);
@@ -67,7 +85,11 @@ public record RoutineView(
     return object == null
         ? null
         : new RoutineView(
-            object.stored().name(), object.definition(), object.comment(), object.isEnabled());
+            object.stored().name(),
+            object.definition(),
+            object.comment(),
+            object.isEnabled(),
+            object.hasOldPath());
   }
 
   /** Reads a stored definition. Returns null if it is that of any other object. */
@@ -86,7 +108,10 @@ public record RoutineView(
             words.unquoted(5),
             words.are(9, "NULL") ? null : words.unquoted(9),
             words.unquoted(13).equals("1"));
-    return sql.startsWith(view.head()) ? view : null;
+    String head = view.head();
+    return sql.startsWith(head)
+        ? view.withOldPath(!view.isTrigger() && !sql.startsWith(PATH_MARK, head.length()))
+        : null;
   }
 
   /**
@@ -97,10 +122,11 @@ public record RoutineView(
     boolean firesAfter =
         isTrigger() && isEnabled && !trigger().isFolded() && !trigger().isInsteadOf();
     return head()
-        + ", "
+        + (isTrigger() || hasOldPath ? ", " : PATH_MARK)
         + (isOverload() ? OVERLOAD_MARK + " " : "")
         + (isTrigger() && !trigger().kind().isPlain() ? KIND_MARK + " " : "")
         + (isTrigger() ? "" : markOfBody(routine()))
+        + (!isTrigger() && SearchPath.isRelative(routine().searchPath()) ? RELATIVE_MARK + " " : "")
         + (firesAfter ? Words.string(reportedEvents(trigger())) : "NULL")
         + " AS after_events, "
         + (firesAfter ? Words.string(trigger().table()) : "NULL")
@@ -133,11 +159,25 @@ public record RoutineView(
   }
 
   public RoutineView withComment(@Nullable String text) {
-    return new RoutineView(name, definition, text, isEnabled);
+    return new RoutineView(name, definition, text, isEnabled, hasOldPath);
   }
 
   public RoutineView withEnabled(boolean enabled) {
-    return new RoutineView(name, definition, comment, enabled);
+    return new RoutineView(name, definition, comment, enabled, hasOldPath);
+  }
+
+  public RoutineView withOldPath(boolean isOld) {
+    return new RoutineView(name, definition, comment, isEnabled, isOld);
+  }
+
+  /** Returns the view of a routine whose definition says that it has this path, or none. */
+  public RoutineView withPath(@Nullable List<String> path) {
+    Routine routine = routine();
+    String text =
+        Objects.equals(path, routine.searchPath())
+            ? definition
+            : new RoutineText(routine.withSearchPath(path)).definition(routine.name());
+    return new RoutineView(name, text, comment, isEnabled);
   }
 
   public boolean isTrigger() {

@@ -43,6 +43,14 @@ public sealed interface Need {
     }
   }
 
+  /** SELECT on a view whose query the statement has itself, and needs its own rights for. */
+  record ToSelectAlone(String id) implements Need {
+    @Override
+    public String denial(Rights rights, AccessList access) {
+      return new OnObject(id, Privilege.SELECT.bit()).denial(rights, access);
+    }
+  }
+
   /** The owner of an object may drop it, and so may the owner of its schema. */
   record ToDrop(String id) implements Need {
     @Override

@@ -3,11 +3,13 @@ package dev.lockstep.sql.routine.fold;
 import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Mentions;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
+import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -129,12 +131,23 @@ public final class BodyRights {
   }
 
   /** Returns what a query with stored names needs, apart from its sequences. */
-  public static RequiredRights ofQuery(String sql, Catalog catalog, Translator translator)
+  public static RequiredRights ofQuery(
+      String sql, Namespace caller, Catalog catalog, Translator translator)
+      throws StatementException, SQLException {
+    FunctionFolding folding = new FunctionFolding(catalog, translator);
+    folding.fold(
+        VariableResolver.parse(RoutineCall.withPositionalArguments(sql, catalog.routines())),
+        caller);
+    ParsedStatement query = VariableResolver.parse(sql);
+    folding.rights().addQuery(sql, MentionBinder.of(query, catalog), Actor.CALLER);
+    return folding.rights().required(Set.of());
+  }
+
+  /** Returns what is needed for all that is folded into a query. */
+  public static RequiredRights ofCalls(String sql, Catalog catalog, Translator translator)
       throws StatementException, SQLException {
     FunctionFolding folding = new FunctionFolding(catalog, translator);
     folding.calledBy(sql);
-    ParsedStatement query = VariableResolver.parse(sql);
-    folding.rights().addQuery(sql, MentionBinder.of(query, catalog), Actor.CALLER);
     return folding.rights().required(Set.of());
   }
 
@@ -197,10 +210,8 @@ public final class BodyRights {
 
   private static RequiredRights callsOf(SchemaObject view, Catalog catalog, Translator translator)
       throws SQLException {
-    FunctionFolding folding = new FunctionFolding(catalog, translator);
     try {
-      folding.calledBy(view.definition());
-      return folding.rights().required(Set.of());
+      return ofCalls(view.definition(), catalog, translator);
     } catch (StatementException ofAnOlderDialect) {
       // Then the view's owner needs the rights for all tables of the stored form.
       return RequiredRights.NOTHING;

@@ -53,6 +53,9 @@ final class CallSites extends TreeWalker<RuntimeException> {
   final List<Site> sites = new ArrayList<>();
   final List<QueryTree.CommonTable> commonTables = new ArrayList<>();
 
+  /** The entries of FROM that have a name. Views may have further calls. */
+  final List<QueryTree.Join> namedSources = new ArrayList<>();
+
   /** Whether an alias takes the place of TRUE or FALSE, as it can in SQLite. */
   boolean hidesBoolean;
 
@@ -167,6 +170,9 @@ final class CallSites extends TreeWalker<RuntimeException> {
       if (text.words().isSymbol(open, '(')) {
         add(named.name(), text.span(name, text.words().close(open)), named.arguments(), join);
       }
+    }
+    if (join.source() instanceof QueryTree.Named) {
+      namedSources.add(join);
     }
     rows = inner;
     if (join.on() != null) {

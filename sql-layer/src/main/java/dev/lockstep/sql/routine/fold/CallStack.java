@@ -67,6 +67,11 @@ record CallStack(
   }
 
   CallStack push(Routine routine) throws StatementException {
+    return push(routine, null);
+  }
+
+  /** Pushes the function of a trigger, which is null for a call. */
+  CallStack push(Routine routine, FunctionTrigger trigger) throws StatementException {
     if (routines.stream().anyMatch(each -> each.sql().equals(routine.sql()))) {
       throw Refusal.unsupported(
           "the recursive function %s cannot be part of a statement; call it alone"
@@ -76,30 +81,17 @@ record CallStack(
     }
     entered.add(routine);
     RoutineRights known = new RoutineRights(catalog().routines());
-    rights.add(known.toCall(routine, actor));
+    Actor caller = trigger == null ? actor : known.firing(trigger, actor);
+    rights.add(known.toCall(routine, caller));
     return new CallStack(
         folding,
         Stream.concat(routines.stream(), Stream.of(routine)).toList(),
-        namespace.inside(routine),
+        namespace.inside(routine, trigger),
         reads,
-        known.inside(routine, actor),
+        known.inside(routine, caller),
         rights,
         entered,
         avoidsSubqueries);
-  }
-
-  /** Returns the stack onto which a trigger's function is pushed. */
-  CallStack firing(FunctionTrigger trigger) {
-    return new CallStack(
-            folding,
-            routines,
-            namespace.firing(trigger),
-            reads,
-            actor,
-            rights,
-            entered,
-            avoidsSubqueries)
-        .as(new RoutineRights(catalog().routines()).firing(trigger, actor));
   }
 
   CallStack as(Actor other) {
@@ -118,7 +110,8 @@ record CallStack(
   /** Folds the calls in a query of the innermost body, whose variables have been replaced. */
   String fold(String query, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    ParsedStatement statement = ParsedStatement.of(query, Dialect.EXTENDED);
+    ParsedStatement statement =
+        ParsedStatement.of(PathConstants.writtenInto(query, namespace), Dialect.EXTENDED);
     Mentions mentions = MentionBinder.of(statement, catalog());
     reads.add(mentions);
     rights.addQuery(statement.sql(), mentions, actor);

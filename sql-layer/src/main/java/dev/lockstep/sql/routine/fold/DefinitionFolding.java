@@ -3,6 +3,8 @@ package dev.lockstep.sql.routine.fold;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.GeneratedNames;
+import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -51,7 +53,8 @@ public final class DefinitionFolding {
     }
   }
 
-  private record Site(Expression expression, Place place) {}
+  /** An expression with a call. The column is the last one that the text has defined, or null. */
+  private record Site(Expression expression, Place place, String column) {}
 
   private final ParsedStatement statement;
   private final Catalog catalog;
@@ -100,6 +103,9 @@ public final class DefinitionFolding {
       Span span = site.expression().span();
       try {
         text.replace(span, folded(site, columns));
+        if (fillsRows(site) && !suits(site, columns)) {
+          throw StoredForms.refusal("the column " + site.column(), table);
+        }
       } catch (StatementException e) {
         throw e.withoutPlace().at(span);
       }
@@ -108,6 +114,59 @@ public final class DefinitionFolding {
       giveName(index, text);
     }
     return text.current();
+  }
+
+  /** Whether a site computes a new column of the rows that exist. */
+  private boolean fillsRows(Site site) {
+    return statement.tree() instanceof Definition.AlterTable
+        && site.column() != null
+        && (site.place() == Place.DEFAULT || site.place() == Place.GENERATED);
+  }
+
+  /** Returns the folding of a table's or an index's text, or null if it has no call. */
+  static DefinitionFolding of(SchemaObject object, Catalog catalog, Translator translator)
+      throws StatementException {
+    if (object.parsedWritten() == null) {
+      return null;
+    }
+    ParsedStatement text = new StoredForms(catalog, translator).textOf(object);
+    DefinitionFolding folding = new DefinitionFolding(text, catalog, translator);
+    folding.new SiteFinder().statement(text.tree());
+    return folding.sites.isEmpty() ? null : folding;
+  }
+
+  /** Returns the columns whose stored defaults do not suit the session's path. */
+  List<String> unsuitableDefaults() throws StatementException, SQLException {
+    return unsuitable(true).stream().map(Site::column).toList();
+  }
+
+  /** Returns the words for another kind of clause that does not suit it, or null. */
+  String unsuitableClause() throws StatementException, SQLException {
+    return unsuitable(false).stream().map(site -> site.place().words).findFirst().orElse(null);
+  }
+
+  private List<Site> unsuitable(boolean defaults) throws StatementException, SQLException {
+    Map<String, SqlType> columns = columnTypes();
+    List<Site> found = new ArrayList<>();
+    for (Site site : sites) {
+      if ((site.place() == Place.DEFAULT) == defaults && !suits(site, columns)) {
+        found.add(site);
+      }
+    }
+    return found;
+  }
+
+  private boolean suits(Site site, Map<String, SqlType> columns)
+      throws StatementException, SQLException {
+    Namespace session = catalog.namespace();
+    return !session.mayDifferFromDefinitions()
+        || outcome(site, columns, session.using(table))
+            .equals(outcome(site, columns, session.ofDefinition(table)));
+  }
+
+  private String outcome(Site site, Map<String, SqlType> columns, Namespace caller)
+      throws StatementException, SQLException {
+    return StoredForms.outcome(() -> folded(site, columns, caller, new ArrayList<>()));
   }
 
   /** The generated name comes from the functions, and not from their bodies. */
@@ -128,11 +187,17 @@ public final class DefinitionFolding {
     if (site.place() == Place.INDEX || site.place() == Place.GENERATED) {
       requireImmutable(site.expression(), site.place(), columns);
     }
+    Namespace session = catalog.namespace();
+    Namespace caller =
+        site.place() == Place.USING ? session.using(table) : session.ofDefinition(table);
+    return folded(site, columns, caller, called);
+  }
+
+  private String folded(
+      Site site, Map<String, SqlType> columns, Namespace caller, List<Routine> entered)
+      throws StatementException, SQLException {
     CallStack stack =
-        CallStack.ofDefinition(
-            new FunctionFolding(catalog, translator),
-            catalog.namespace().ofDefinition(table),
-            called);
+        CallStack.ofDefinition(new FunctionFolding(catalog, translator), caller, entered);
     String value;
     try {
       value = stack.foldValue(site.expression().span().in(statement.sql()), columns);
@@ -231,7 +296,7 @@ public final class DefinitionFolding {
     @Override
     public void expression(Expression node) {
       if (place == Place.DEFAULT ? node.contains(DefinitionFolding.this::isCall) : isCall(node)) {
-        sites.add(new Site(node, place));
+        sites.add(new Site(node, place, newColumns.isEmpty() ? null : newColumns.getLast().name()));
       } else {
         super.expression(node);
       }

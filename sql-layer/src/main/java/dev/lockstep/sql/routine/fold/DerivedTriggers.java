@@ -3,6 +3,8 @@ package dev.lockstep.sql.routine.fold;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.ForeignKey;
+import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.lower.analytical.DefaultValues;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -22,10 +24,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +45,11 @@ public final class DerivedTriggers {
   /** The definitions by their triggers' names. */
   private final Map<String, String> derived = new TreeMap<>();
 
-  private DerivedTriggers(TriggerFolding folding) {
+  /** Gives the namespace in which the triggers of a table are called. */
+  private final Function<String, Namespace> callers;
+
+  private DerivedTriggers(TriggerFolding folding, Function<String, Namespace> callers) {
+    this.callers = callers;
     this.catalog = folding.catalog();
     this.folding = folding;
   }
@@ -49,7 +57,8 @@ public final class DerivedTriggers {
   /** Returns the CREATE TRIGGER statements that a schema needs, by the triggers' names. */
   public static Map<String, String> of(TriggerFolding folding)
       throws StatementException, SQLException {
-    DerivedTriggers triggers = new DerivedTriggers(folding);
+    DerivedTriggers triggers =
+        new DerivedTriggers(folding, folding.catalog().namespace()::ofDefinition);
     Set<String> tables = new TreeSet<>(SqlNames.ORDER);
     folding.catalog().routines().triggers().stream()
         .filter(FunctionTrigger::isFolded)
@@ -67,6 +76,21 @@ public final class DerivedTriggers {
       }
     }
     return triggers.derived;
+  }
+
+  /** Whether a derived trigger would be the same under the session's search path. */
+  static boolean suitsSession(SchemaObject trigger, TriggerFolding folding)
+      throws StatementException, SQLException {
+    Namespace session = folding.catalog().namespace();
+    return Objects.equals(
+        new DerivedTriggers(folding, session::using).definitionOf(trigger),
+        new DerivedTriggers(folding, session::ofDefinition).definitionOf(trigger));
+  }
+
+  private String definitionOf(SchemaObject trigger) throws StatementException, SQLException {
+    String table = trigger.stored().table();
+    derive(catalog.table(table), catalog.referencesTo(table));
+    return derived.get(trigger.name());
   }
 
   private void derive(CatalogTable table, List<ForeignKey> references)
@@ -115,7 +139,8 @@ public final class DerivedTriggers {
 
   private List<String> guard(CatalogTable table) throws SQLException {
     try {
-      RowTransform transform = folding.storedTransform(table.name(), Event.DELETE, List.of());
+      RowTransform transform =
+          folding.transform(table.name(), Event.DELETE, List.of(), callers.apply(table.name()));
       if (transform == null || transform.checks().isEmpty()) {
         return List.of();
       }
@@ -174,7 +199,8 @@ public final class DerivedTriggers {
   private String folded(String update, CatalogTable parent, ForeignKey reference)
       throws StatementException, SQLException {
     RowTransform transform =
-        folding.storedTransform(reference.child(), Event.UPDATE, reference.columns());
+        folding.transform(
+            reference.child(), Event.UPDATE, reference.columns(), callers.apply(reference.child()));
     // PostgreSQL runs the action later, when the parent's row has changed.
     if (transform.reads.reads(parent.name())
         || transform.reads.reads(reference.child())

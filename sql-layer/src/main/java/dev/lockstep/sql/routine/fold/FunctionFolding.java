@@ -1,7 +1,9 @@
 package dev.lockstep.sql.routine.fold;
 
+import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.routine.fold.CallSites.Invocation;
 import dev.lockstep.sql.routine.variable.RoutineCall;
@@ -40,21 +42,27 @@ public final class FunctionFolding {
   /** Bounds the work for functions that each call the next one several times. */
   private static final int CHARACTERS_MAX = 4 << 20;
 
+  /** Under some path, a function may read the very view that calls it. */
+  private static final int VIEW_DEPTH_MAX = 32;
+
   private final Catalog catalog;
   private final Translator translator;
   private final boolean skipsDefiners;
+  private final StoredForms storedForms;
   private final List<Routine> called = new ArrayList<>();
   private final Set<String> checked = new HashSet<>();
   private final BodyRights rights;
   private int characters;
+  private int viewDepth;
 
   public FunctionFolding(Catalog catalog, Translator translator) {
-    this(catalog, translator, false);
+    this(new StoredForms(catalog, translator), false);
   }
 
-  private FunctionFolding(Catalog catalog, Translator translator, boolean skipsDefiners) {
-    this.catalog = catalog;
-    this.translator = translator;
+  FunctionFolding(StoredForms storedForms, boolean skipsDefiners) {
+    this.storedForms = storedForms;
+    this.catalog = storedForms.catalog;
+    this.translator = storedForms.translator;
     this.skipsDefiners = skipsDefiners;
     this.rights = new BodyRights(catalog);
   }
@@ -69,17 +77,36 @@ public final class FunctionFolding {
   }
 
   public String fold(ParsedStatement statement) throws StatementException, SQLException {
-    if (catalog.routines().isEmpty()) {
-      return statement.sql();
-    }
+    return catalog.routines().isEmpty() ? statement.sql() : fold(statement, namespaceOf(statement));
+  }
+
+  /** Folds a statement whose calls inherit a namespace. */
+  String fold(ParsedStatement statement, Namespace caller) throws StatementException, SQLException {
     CallRestrictions.checkNames(statement);
-    if (new CallSites(statement, catalog.routines()).sites.isEmpty()) {
+    CallSites found = new CallSites(statement, catalog.routines());
+    if (found.sites.isEmpty() && storedForms.unsuitableViews(statement, found, caller).isEmpty()) {
       return statement.sql();
     }
     // With their numbers, parameters can be moved and repeated.
     String numbered =
         new ParameterSpelling(statement).numbered(new Span(0, statement.sql().length()));
-    return fold(statement.withText(numbered, Dialect.EXTENDED), null, Map.of());
+    return fold(statement.withText(numbered, Dialect.EXTENDED), null, caller, Map.of());
+  }
+
+  /** Folds the text of a view or trigger, whose calls inherit a namespace. */
+  String foldDefinition(SchemaObject object, Namespace caller)
+      throws StatementException, SQLException {
+    return fold(storedForms.textOf(object), null, caller, Map.of());
+  }
+
+  /** Returns a folding that collects the rights of one inlined view. */
+  private FunctionFolding forView() throws StatementException {
+    if (viewDepth == VIEW_DEPTH_MAX) {
+      throw Refusal.tooDeep();
+    }
+    FunctionFolding inner = new FunctionFolding(storedForms, skipsDefiners);
+    inner.viewDepth = viewDepth + 1;
+    return inner;
   }
 
   /** Returns the specific names of the functions in a view or trigger, one for each call. */
@@ -104,11 +131,21 @@ public final class FunctionFolding {
       throws StatementException, SQLException {
     return called.stream().noneMatch(Routine::isSecurityDefiner)
         ? lowered
-        : translator.lower(new FunctionFolding(catalog, translator, true).fold(written));
+        : translator.lower(new FunctionFolding(storedForms, true).fold(written));
   }
 
-  /** Folds a statement of a body, or for a stack of null the client's. */
+  /** Folds a statement of a body. */
   String fold(ParsedStatement statement, CallStack stack, Map<String, SqlType> variables)
+      throws StatementException, SQLException {
+    return fold(statement, stack, stack.namespace(), variables);
+  }
+
+  /** Takes no stack for a statement that is part of no body. */
+  private String fold(
+      ParsedStatement statement,
+      CallStack stack,
+      Namespace namespace,
+      Map<String, SqlType> variables)
       throws StatementException, SQLException {
     CallSites found = new CallSites(statement, catalog.routines());
     if (found.hidesBoolean && !found.sites.isEmpty()) {
@@ -116,15 +153,25 @@ public final class FunctionFolding {
     }
     Map<Span, StoredCall> choices = chooseOverloads(statement, found, variables);
     EditedText text = new EditedText(statement.sql());
+    for (QueryTree.Join source : storedForms.unsuitableViews(statement, found, namespace)) {
+      FunctionFolding inView = forView();
+      InlinedView view = InlinedView.of(source, namespace, inView);
+      view.replace(statement, found.commonTables, text);
+      called.addAll(inView.called);
+      if (stack == null) {
+        rights.add(view.rights(), Actor.CALLER);
+      } else {
+        stack.rights().add(view.rights(), stack.actor());
+        stack.reads().add(MentionBinder.of(view.query(), catalog));
+      }
+    }
     for (CallSites.Site site : found.sites) {
       if (site instanceof Invocation call) {
         StoredCall choice = choices.get(call.span());
         Routine routine = choice.routine();
         CallRestrictions.checkPlace(call, routine);
         CallStack caller =
-            stack == null
-                ? CallStack.empty(this, namespaceOf(statement)).as(callerIn(statement))
-                : stack;
+            stack == null ? CallStack.empty(this, namespace).as(callerIn(statement)) : stack;
         CallStack inner = caller.push(routine);
         List<String> given =
             RoutineCall.arranged(
@@ -182,6 +229,11 @@ public final class FunctionFolding {
       stored = view.head().name().name();
     } else if (statement.tree() instanceof Definition.CreateTrigger trigger) {
       stored = trigger.table().name();
+    } else if (statement.tree() instanceof Definition.CreateTableAs table
+        && !table.withData()
+        && !table.head().temporary()) {
+      // No body runs, so the session's path need not find its objects.
+      stored = table.head().name().name();
     }
     return stored == null ? catalog.namespace() : catalog.namespace().ofDefinition(stored);
   }
@@ -250,7 +302,7 @@ public final class FunctionFolding {
   /** Binds a body on its own. In place, a name that it lacks could find the caller's column. */
   private void checkNames(Invocation call, Routine routine, CallStack caller)
       throws StatementException, SQLException {
-    if (skipsDefiners || !checked.add(routine.sql())) {
+    if (skipsDefiners || !checked.add(routine.sql() + caller.namespace().path())) {
       return;
     }
     FunctionBody body =

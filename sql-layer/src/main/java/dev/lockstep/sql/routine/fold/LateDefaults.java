@@ -2,8 +2,10 @@ package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.EditedText;
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
 /**
  * Writes into a statement the defaults whose functions need a subquery. SQLite's table cannot have
  * such a default. It has one that fails, so a write that does not pass here stores no wrong value.
+ * A default is also late if its function finds other objects on the writer's search path.
  */
 public final class LateDefaults {
   private static final String MESSAGE =
@@ -42,13 +45,17 @@ public final class LateDefaults {
   /** The written defaults by column. */
   private final Map<String, String> defaults = new TreeMap<>(SqlNames.ORDER);
 
-  private LateDefaults(String sql, CatalogTable table, Catalog catalog) throws SQLException {
+  private LateDefaults(String sql, CatalogTable table, List<String> late, Catalog catalog)
+      throws SQLException {
     this.sql = sql;
     this.text = new EditedText(sql);
     this.table = table;
     String written = catalog.schema().relation(table.name()).writtenText();
     for (CatalogTable.Column column : table.columns()) {
-      Definition.Column source = isLate(column) ? catalog.writtenColumn(table, column) : null;
+      Definition.Column source =
+          late.stream().anyMatch(each -> SqlNames.same(each, column.name()))
+              ? catalog.writtenColumn(table, column)
+              : null;
       for (Constraint each : source == null ? List.<Constraint>of() : source.constraints()) {
         if (each.rule() instanceof Constraint.Default given) {
           defaults.put(column.name(), "(" + given.value().span().in(written) + ")");
@@ -57,19 +64,37 @@ public final class LateDefaults {
     }
   }
 
+  private static List<String> lateColumns(
+      CatalogTable table, Catalog catalog, Translator translator)
+      throws StatementException, SQLException {
+    List<String> late = new ArrayList<>();
+    table.columns().stream().filter(LateDefaults::isLate).forEach(each -> late.add(each.name()));
+    SchemaObject object = catalog.schema().relation(table.name());
+    if (object != null
+        && object.kind() == SchemaObject.Kind.TABLE
+        && catalog.namespace().mayDifferFromDefinitions()) {
+      DefinitionFolding folding = DefinitionFolding.of(object, catalog, translator);
+      late.addAll(folding == null ? List.of() : folding.unsuitableDefaults());
+    }
+    return late;
+  }
+
   private static boolean isLate(CatalogTable.Column column) {
     return column.defaultText() != null && column.defaultText().contains(MESSAGE);
   }
 
   /** Returns a write with the late defaults that it needs, and any other statement unchanged. */
-  public static String writtenInto(ParsedStatement statement, Catalog catalog) throws SQLException {
+  public static String writtenInto(
+      ParsedStatement statement, Catalog catalog, Translator translator)
+      throws StatementException, SQLException {
     StatementTree tree = statement.tree();
     StatementTree.Target target = catalog.routines().isEmpty() ? null : ChangedRows.target(tree);
     CatalogTable table = target == null ? null : catalog.table(target.table());
-    if (table == null || table.columns().stream().noneMatch(LateDefaults::isLate)) {
+    List<String> columns = table == null ? List.of() : lateColumns(table, catalog, translator);
+    if (columns.isEmpty()) {
       return statement.sql();
     }
-    LateDefaults late = new LateDefaults(statement.sql(), table, catalog);
+    LateDefaults late = new LateDefaults(statement.sql(), table, columns, catalog);
     if (tree instanceof StatementTree.Insert insert) {
       late.insert(insert.columns(), insert.source(), insert.rows());
       insert.upserts().forEach(upsert -> late.assign(upsert.assignments()));

@@ -83,8 +83,7 @@ final class RowTransform {
     this.reads = stack.reads();
     this.rights = stack.rights();
     for (FunctionTrigger trigger : triggers) {
-      CallStack inside =
-          stack.firing(trigger).push(catalog.routines().withoutInputs(trigger.function()));
+      CallStack inside = stack.push(catalog.routines().withoutInputs(trigger.function()), trigger);
       new TriggerBody(inside, bindings, trigger, event, row(stored), newRow).evaluate();
     }
     initial.forEach((column, before) -> {

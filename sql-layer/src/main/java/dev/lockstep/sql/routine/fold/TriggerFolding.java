@@ -119,7 +119,9 @@ public record TriggerFolding(Catalog catalog, Translator translator, BodyRights 
       throws SQLException {
     try {
       RowTransform transform =
-          fired(table, event, columns).isEmpty() ? null : storedTransform(table, event, columns);
+          fired(table, event, columns).isEmpty()
+              ? null
+              : transform(table, event, columns, catalog.namespace().ofDefinition(table));
       if (transform != null) {
         rights.add(transform.rights, writer);
       }
@@ -134,13 +136,7 @@ public record TriggerFolding(Catalog catalog, Translator translator, BodyRights 
     return transform(table, event, columns, catalog.namespace());
   }
 
-  /** Like {@link #transform(String, Event, List)}, for a trigger that SQLite stores. */
-  RowTransform storedTransform(String table, Event event, List<String> columns)
-      throws StatementException, SQLException {
-    return transform(table, event, columns, catalog.namespace().ofDefinition(table));
-  }
-
-  private RowTransform transform(String table, Event event, List<String> columns, Namespace caller)
+  RowTransform transform(String table, Event event, List<String> columns, Namespace caller)
       throws StatementException, SQLException {
     List<FunctionTrigger> fired = fired(table, event, columns);
     for (String column : columns) {

@@ -186,7 +186,7 @@ final class Calls {
 
   private static boolean mayWrite(Routine routine, Namespace caller, Set<String> visited) {
     Namespace inside = caller.inside(routine);
-    Words words = Words.of(visited.add(routine.sql()) ? routine.source() : "");
+    Words words = Words.of(visited.add(routine.sql() + inside.path()) ? routine.source() : "");
     for (int i = 0; i < words.size(); i++) {
       List<Routine> callees = inside.routinesAt(words, i);
       if (words.isOneOf(i, "INSERT", "UPDATE", "DELETE", "MERGE", "TRUNCATE", "REFRESH")

@@ -105,7 +105,7 @@ public final class ProgramCompiler {
     Actor actor = known.inside(routine, caller.actor);
     Unit unit = new Unit(this, routine, caller.namespace.inside(routine), actor);
     return indexOf(
-        List.of(routine.sql(), actor, unit.namespace.path()),
+        List.of(routine.sql(), actor, unit.namespace.options()),
         new Entry(nameOf(routine), unit, () -> BodyCompiler.compile(routine, unit, null)));
   }
 
@@ -121,10 +121,10 @@ public final class ProgramCompiler {
     // The write that queues a deferred trigger needs its rights. The commit fires those of all.
     Actor writer = origin == TriggerUnit.Origin.QUEUE ? Actor.SYSTEM : caller.actor;
     Actor actor = known.inside(function, known.firing(trigger, writer));
-    Unit unit = new Unit(this, function, caller.namespace.firing(trigger).inside(function), actor);
+    Unit unit = new Unit(this, function, caller.namespace.inside(function, trigger), actor);
     int index =
         indexOf(
-            List.of(trigger, operation, unit.namespace.path(), origin, actor),
+            List.of(trigger, operation, unit.namespace.options(), origin, actor),
             new Entry(
                 nameOf(function),
                 unit,
@@ -242,7 +242,7 @@ public final class ProgramCompiler {
   private static void compile(Entry entry) throws StatementException, SQLException {
     Assembler code = entry.unit().code;
     try {
-      code.attempt(entry.body());
+      entry.unit().catalog.under(entry.unit().namespace, () -> code.attempt(entry.body()));
     } catch (StatementException e) {
       SqlError error = e.error();
       String place = entry.name() + (code.line == 0 ? "" : ", line " + code.line);

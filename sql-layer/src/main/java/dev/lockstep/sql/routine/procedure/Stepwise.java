@@ -93,10 +93,11 @@ public final class Stepwise {
 
   private static boolean isNeededBy(
       Routine routine, Namespace caller, boolean forSequences, Set<String> visited) {
-    if (!visited.add(routine.sql())) {
+    Namespace inside = caller.inside(routine);
+    if (!visited.add(routine.sql() + inside.path())) {
       return false;
     }
-    Set<String> called = calledIn(routine.source(), caller.inside(routine), forSequences, visited);
+    Set<String> called = calledIn(routine.source(), inside, forSequences, visited);
     return !called.isEmpty()
         || routine.body().flattened().stream().anyMatch(Stepwise::isNeededBy)
         || (forSequences && usesSequenceState(routine.source()));
@@ -138,7 +139,7 @@ public final class Stepwise {
         for (Routine callee : namespace.routinesAt(words, i)) {
           if (isNeededBy(
               callee, namespace, forSequences, visited == null ? new HashSet<>() : visited)) {
-            names.add(SqlNames.lower(callee.name()));
+            names.add(SqlNames.lower(namespace.findAt(Namespace.Space.ROUTINE, words, i)));
           }
         }
       }

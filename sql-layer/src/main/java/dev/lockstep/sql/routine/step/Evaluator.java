@@ -75,11 +75,11 @@ record Evaluator(Session session, Routine routine) {
           parameters.add(Integer.parseInt(words.unquoted(i).substring(1)) - 1);
           return "?";
         });
-    boolean ignoresPath =
+    boolean wouldBeMisread =
         session.lookUp((catalog, translator) ->
             !catalog.namespace().isPublicOnly()
                 && !NameResolution.ofBody(sql, catalog.namespace()).equals(sql));
-    return session.step(sql, parameters, ignoresPath);
+    return session.step(wouldBeMisread ? NameResolution.markedAsResolved(sql) : sql, parameters);
   }
 
   /** Computes a resolved expression. */

@@ -1,7 +1,6 @@
 package dev.lockstep.sql.routine.step;
 
 import dev.lockstep.sql.catalog.Namespace;
-import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
@@ -56,7 +55,7 @@ final class Session {
 
   /** Runs a statement without parameters, whose names are as a client would write them. */
   Table run(String sql) throws StatementException {
-    return run(step(sql, List.of(), false));
+    return run(step(sql, List.of()));
   }
 
   Table run(StepClient.Step step) throws StatementException {
@@ -67,13 +66,8 @@ final class Session {
     }
   }
 
-  /**
-   * Returns the step for a statement.
-   *
-   * @param ignoresPath whether its names are stored names that the search path would misread
-   */
-  StepClient.Step step(String sql, List<Integer> parameters, boolean ignoresPath)
-      throws StatementException {
+  /** Returns the step for a statement. */
+  StepClient.Step step(String sql, List<Integer> parameters) throws StatementException {
     Words words = Words.of(sql);
     if (words.isOneOf(0, OF_TRANSACTIONS)) {
       throw Refusal.unsupported(
@@ -81,9 +75,7 @@ final class Session {
               + " in or beside a routine is not supported; a call is atomic, and EXCEPTION undoes"
               + " a block");
     }
-    Settings used =
-        ignoresPath ? settings.with(SearchPath.SETTING, Schema.PUBLIC, false) : settings;
-    return new StepClient.Step(sql, parameters, new StepClient.Context(used.values(), definer));
+    return new StepClient.Step(sql, parameters, new StepClient.Context(settings.values(), definer));
   }
 
   /** Runs the work, and undoes its statements and settings if it fails. */
@@ -130,7 +122,9 @@ final class Session {
       depth--;
       definer = outer;
       settings = settings.restored(ROLE, before);
-      if (routine.searchPath() != null || changes == pathChanges) {
+      boolean hasOwnPath =
+          routine.searchPath() != null && !routine.searchPath().contains(SearchPath.CALLER);
+      if (hasOwnPath || changes == pathChanges) {
         settings = settings.restored(SearchPath.SETTING, before);
         pathChanges = changes;
       }
@@ -146,8 +140,8 @@ final class Session {
   }
 
   private static String otherPathOf(Routine routine, Namespace caller) {
-    List<String> path = caller.inside(routine).path();
-    return path.equals(caller.path())
+    List<String> path = caller.inside(routine).options().searchPath().names();
+    return path.equals(caller.options().searchPath().names())
         ? null
         : path.stream().map(SqlNames::quoted).collect(Collectors.joining(", "));
   }

@@ -59,7 +59,7 @@ public final class StepwiseRequest {
         call(words, parameters);
       } else {
         List<Integer> all = IntStream.range(0, parameters).boxed().toList();
-        session.client.answer(session.step(sql, all, false));
+        session.client.answer(session.step(sql, all));
       }
     } catch (StatementException e) {
       throw session.errors.forClient(e);

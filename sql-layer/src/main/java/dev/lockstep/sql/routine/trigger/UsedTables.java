@@ -31,7 +31,7 @@ public final class UsedTables {
 
   private final Set<String> written = new HashSet<>();
   private final Set<String> read = new HashSet<>();
-  private final Set<FunctionTrigger> triggers = new HashSet<>();
+  private final Set<List<Object>> triggers = new HashSet<>();
   private final Set<String> tables = new HashSet<>();
   private final Set<String> routines = new HashSet<>();
 
@@ -73,20 +73,23 @@ public final class UsedTables {
 
   private void addRoutines(List<Routine> called, Namespace caller) throws SQLException {
     for (Routine routine : called) {
-      if (routines.add(routine.sql())) {
-        Namespace inside = caller.inside(routine);
-        scan(routine.source(), inside, inside);
-      }
+      addBody(routine, caller.inside(routine));
+    }
+  }
+
+  private void addBody(Routine routine, Namespace inside) throws SQLException {
+    if (routines.add(routine.sql() + inside.path())) {
+      scan(routine.source(), inside, inside);
     }
   }
 
   private void addFunctionOf(FunctionTrigger trigger, Namespace caller) throws SQLException {
-    if (constants == null || !triggers.add(trigger)) {
+    if (constants == null || !triggers.add(List.of(trigger, caller.path()))) {
       return;
     }
-    addRoutines(catalog.routines().named(trigger.function()), caller.firing(trigger));
     Routine function = catalog.routines().withoutInputs(trigger.function());
-    Namespace inside = caller.firing(trigger).inside(function);
+    Namespace inside = caller.inside(function, trigger);
+    addBody(function, inside);
     for (String operation : trigger.operations()) {
       ExecutedTexts texts =
           new ExecutedTexts(function, trigger, operation, catalog, inside, constants);
@@ -135,6 +138,10 @@ public final class UsedTables {
     CatalogTable table = catalog.table(name);
     if (table != null && tables.add(SqlNames.lower(name)) && table.view() != null) {
       scan(table.view(), caller.ofStoredNames(), caller);
+      String written = catalog.schema().relation(name).writtenText();
+      if (written != null && caller.mayDifferFromDefinitions()) {
+        scan(written, caller.ofStoredNames(), caller.using(name));
+      }
     }
     if (mayWrite) {
       written.add(SqlNames.lower(name));

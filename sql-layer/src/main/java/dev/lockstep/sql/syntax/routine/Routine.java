@@ -82,6 +82,15 @@ public record Routine(
   }
 
   public Routine withBody(PlStatement.Block other) {
+    return with(searchPath, other);
+  }
+
+  /** Returns the routine with another path, which its {@link #sql} does not show. */
+  public Routine withSearchPath(List<String> other) {
+    return with(other, body);
+  }
+
+  private Routine with(List<String> path, PlStatement.Block block) {
     return new Routine(
         sql,
         kind,
@@ -93,10 +102,10 @@ public record Routine(
         volatility,
         isStrict,
         isSecurityDefiner,
-        searchPath,
+        path,
         variableConflict,
         source,
-        other);
+        block);
   }
 
   public List<Parameter> inputs() {

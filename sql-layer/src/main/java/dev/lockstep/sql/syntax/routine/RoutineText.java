@@ -69,17 +69,18 @@ public record RoutineText(Routine routine, Function<RoutineType, String> types) 
         + (routine.volatility() == Routine.Volatility.VOLATILE ? "" : " " + routine.volatility())
         + (routine.isStrict() ? " STRICT" : "")
         + (routine.isSecurityDefiner() ? " SECURITY DEFINER" : "")
-        + searchPath()
+        + searchPath(routine.searchPath())
         + " AS "
         + quote
         + routine.source()
         + quote;
   }
 
-  private String searchPath() {
-    return routine.searchPath() == null
+  /** Returns a blank and the clause that sets a path, or nothing for null. */
+  public static String searchPath(List<String> path) {
+    return path == null
         ? ""
-        : routine.searchPath().stream()
+        : path.stream()
             .map(Words::string)
             .collect(Collectors.joining(", ", " SET search_path TO ", ""));
   }

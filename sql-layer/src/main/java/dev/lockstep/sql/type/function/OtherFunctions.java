@@ -8,16 +8,11 @@ import static dev.lockstep.sql.type.function.TextParameters.STRING;
 import static dev.lockstep.sql.type.function.TextParameters.VALUE;
 import static dev.lockstep.sql.type.function.TextParameters.WHOLE;
 
-import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.lower.value.Operand;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.text.Words;
 import dev.lockstep.sql.type.SqlType;
 import dev.lockstep.sql.type.function.SqlFunction.Volatility;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The small sections of the function table. */
 final class OtherFunctions {
@@ -57,16 +52,17 @@ final class OtherFunctions {
               .with(Volatility.STABLE)
               .with(
                   takes()
-                      .definedBy(call ->
-                          "CAST("
-                              + schemasOf(call.site().catalog()).findFirst().orElse("NULL")
-                              + " AS TEXT)")),
+                      .definedBy(
+                          call -> PathFunctions.currentSchema(call.site().catalog().namespace()))),
           scalar(
                   "current_schemas(with_implicit)",
                   "The existing schemas of the search path",
                   "current_schemas(FALSE)")
               .with(Volatility.STABLE)
-              .with(takes(BOOLEAN).definedBy(call -> currentSchemas(call.site().catalog()))),
+              .with(
+                  takes(BOOLEAN)
+                      .definedBy(call ->
+                          PathFunctions.currentSchemas("?1", call.site().catalog().namespace()))),
           scalar(
                   "current_setting(name[, missing_ok])",
                   "A setting of the session",
@@ -161,21 +157,5 @@ final class OtherFunctions {
   private static Operand hex(Call call) throws StatementException {
     call.argument(0).refuseRandomAsInteger();
     return call.keep();
-  }
-
-  /** Returns the schemas of the search path as strings, with the second name of public. */
-  private static Stream<String> schemasOf(Catalog catalog) {
-    return catalog.namespace().path().stream()
-        .map(schema -> Words.string(schema.equals(Schema.PUBLIC) ? catalog.schemaName() : schema));
-  }
-
-  private static String currentSchemas(Catalog catalog) {
-    String array = "CAST(ARRAY[%s] AS TEXT[])";
-    return "CASE ?1 WHEN TRUE THEN %s WHEN FALSE THEN %s END"
-        .formatted(
-            array.formatted(
-                Stream.concat(Stream.of("'pg_catalog'"), schemasOf(catalog))
-                    .collect(Collectors.joining(", "))),
-            array.formatted(schemasOf(catalog).collect(Collectors.joining(", "))));
   }
 }

@@ -1,12 +1,14 @@
 package dev.lockstep.sql.type.function;
 
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Routines;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineText;
+import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.type.Casts.Fit;
 import dev.lockstep.sql.type.SqlType;
@@ -27,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class StoredOverloads {
   /** A routine that takes the arguments' number and names, with the type for each argument. */
   private record Candidate(StoredCall call, List<ArgumentType> types) {
+    /** Of equal signatures in several schemas, the first on the path counts. */
+    boolean hides(Candidate later) {
+      return types.equals(later.types)
+          && !SqlNames.same(call.routine().name(), later.call.routine().name());
+    }
+
     boolean isInput(int argument) {
       return call.routine().arguments().get(call.positions().get(argument)).isInput();
     }
@@ -61,8 +69,11 @@ public final class StoredOverloads {
       List<Integer> positions = positions(routine.arguments(), arguments.size(), names);
       if (positions != null) {
         List<Routine.Parameter> taken = positions.stream().map(routine.arguments()::get).toList();
-        candidates.add(
-            new Candidate(new StoredCall(routine, positions), ArgumentType.of(taken, catalog)));
+        Candidate candidate =
+            new Candidate(new StoredCall(routine, positions), ArgumentType.of(taken, catalog));
+        if (candidates.stream().noneMatch(earlier -> earlier.hides(candidate))) {
+          candidates.add(candidate);
+        }
       }
     }
     StoredOverloads choice = new StoredOverloads(name, arguments);
@@ -228,13 +239,13 @@ public final class StoredOverloads {
         "%s %s(%s) %s; there are %s"
             .formatted(
                 SqlNames.lower(routines.get(0).kind().name()),
-                name,
+                Routines.isJoint(name) ? QualifiedName.localPart(name) : name,
                 arguments.stream()
                     .map(value -> isKnown(value) ? typeOf(value).name() : "unknown")
                     .collect(Collectors.joining(", ")),
                 problem,
                 routines.stream()
-                    .map(each -> name + "(" + new RoutineText(each).parameters() + ")")
+                    .map(each -> each.name() + "(" + new RoutineText(each).parameters() + ")")
                     .collect(Collectors.joining(", "))));
   }
 }

@@ -94,6 +94,17 @@ final class RoutineViewTest {
     assertThat(newFeatureOfBody(body)).isNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"$caller", "$table"})
+  void pathThatFormat6WouldMisreadNeedsFormat7(String name) {
+    String definition = "CREATE PROCEDURE p() LANGUAGE sql SET search_path TO '%s' AS 'SELECT 1'";
+    RoutineView view =
+        new RoutineView("lockstep_routine_p", definition.formatted(name), null, true);
+
+    assertThat(FormatGate.newFeatureIn(view.sql(), 6)).contains(name);
+    assertThat(FormatGate.newFeatureIn(view.withPath(List.of("public")).sql(), 6)).isNull();
+  }
+
   private static String newFeatureOfBody(String body) {
     return newFeatureOf(
         "lockstep_routine_f",

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -242,6 +243,38 @@ final class SchemaRightsIT {
     run("CREATE SEQUENCE s");
     assertThat(readable("t", "north.t", "south.t")).isEmpty();
     assertThat(state(clerk, "SELECT nextval('s')")).isEqualTo(DENIED);
+  }
+
+  @Test
+  void pathLeadsTheFunctionOfAViewOnlyToTablesThatItsReaderMayRead() throws SQLException {
+    run(
+        """
+        CREATE FUNCTION tally() RETURNS bigint LANGUAGE sql STABLE AS 'SELECT count(*) FROM t';
+        CREATE VIEW totals AS SELECT tally();
+        CREATE VIEW ungranted AS SELECT tally();
+        CREATE TABLE hidden (n int);
+        CREATE VIEW mixed AS SELECT tally() FROM hidden;
+        CREATE MATERIALIZED VIEW kept AS SELECT tally();
+        CREATE TABLE note (n bigint);
+        CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql
+          AS 'BEGIN NEW.n := (SELECT tally FROM totals); RETURN NEW; END';
+        CREATE TRIGGER noting BEFORE INSERT ON note FOR EACH ROW EXECUTE FUNCTION noted();
+        GRANT SELECT ON t, north.t, totals, mixed TO clerk;
+        GRANT INSERT ON note TO clerk;
+        ALTER MATERIALIZED VIEW kept OWNER TO clerk
+        """);
+    List<String> uses =
+        List.of("TABLE totals", "INSERT INTO note VALUES (1)", "REFRESH MATERIALIZED VIEW kept");
+    try {
+      assertThat(state(clerk, "SET search_path = north, public")).isEqualTo(DONE);
+      assertThat(uses).allSatisfy(sql -> assertThat(state(clerk, sql)).isEqualTo(DONE));
+      assertThat(readable("ungranted", "mixed")).isEmpty();
+
+      assertThat(state(clerk, "SET search_path = south, public")).isEqualTo(DONE);
+      assertThat(uses).allSatisfy(sql -> assertThat(state(clerk, sql)).isEqualTo(DENIED));
+    } finally {
+      state(clerk, "RESET search_path");
+    }
   }
 
   private static String readable(String... tables) {

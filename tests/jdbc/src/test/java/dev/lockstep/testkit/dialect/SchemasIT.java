@@ -140,16 +140,18 @@ final class SchemasIT {
   }
 
   @Test
-  void callersPathDoesNotRedirectRoutinesWithMoreRights() throws SQLException {
+  void callersPathDoesNotRedirectRoutinesWithTheirOwn() throws SQLException {
     try (Connection connection = open(PATIENCE)) {
       run(
           connection,
           """
           CREATE FUNCTION defined() RETURNS text LANGUAGE sql SECURITY DEFINER
-            AS $$ SELECT name FROM item WHERE id = 1 $$;
-          CREATE FUNCTION copy_name() RETURNS trigger LANGUAGE plpgsql AS $$
+            SET search_path = public AS $$ SELECT name FROM item WHERE id = 1 $$;
+          CREATE FUNCTION copy_name() RETURNS trigger LANGUAGE plpgsql
+            SET search_path = "$table" AS $$
             BEGIN NEW.name := (SELECT name FROM item WHERE id = 1); RETURN NEW; END $$;
-          CREATE FUNCTION add_item() RETURNS trigger LANGUAGE plpgsql AS $$
+          CREATE FUNCTION add_item() RETURNS trigger LANGUAGE plpgsql
+            SET search_path = "$table" AS $$
             BEGIN INSERT INTO item (id, name) VALUES (2, NEW.name); RETURN NULL; END $$;
           CREATE TABLE north.note (name text);
           CREATE TRIGGER a BEFORE INSERT ON north.note FOR EACH ROW EXECUTE FUNCTION copy_name();
