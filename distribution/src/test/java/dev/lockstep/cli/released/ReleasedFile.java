@@ -96,7 +96,7 @@ enum ReleasedFile {
     return file;
   }
 
-  private static Path unzip(String zip, Path directory) throws IOException {
+  static Path unzip(String zip, Path directory) throws IOException {
     try (ZipInputStream in = new ZipInputStream(ReleasedFile.class.getResourceAsStream(zip))) {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
         if (!entry.isDirectory()) {

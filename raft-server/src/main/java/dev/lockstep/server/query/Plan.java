@@ -122,10 +122,6 @@ public record Plan(
     return GROWING.contains(verb(statement)) && !FeedStatement.altersOnlyRetention(statement.sql());
   }
 
-  public boolean defines() {
-    return statements.stream().anyMatch(each -> each.analyzed().kind() == StatementKind.DDL);
-  }
-
   /** Whether a statement calls a routine or fires trigger functions. */
   public boolean hasProgram() {
     for (Statement statement : statements) {

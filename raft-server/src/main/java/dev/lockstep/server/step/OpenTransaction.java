@@ -29,7 +29,9 @@ import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.server.transaction.state.TransactionStart;
 import dev.lockstep.sql.runtime.error.SqlState;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** An uncommitted read-write transaction of one connection. Thread-safe. */
@@ -68,6 +70,9 @@ final class OpenTransaction {
    * with its settings. Used by one request at a time.
    */
   Execute deferring;
+
+  /** The keys of the deferrable triggers that the steps may have queued. */
+  final Set<String> queuedTriggers = new HashSet<>();
 
   /** Null before the first step. Used by one request at a time. */
   TransactionSequences sequences;

@@ -31,8 +31,8 @@ import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.pipeline.statement.ProgramFacts;
 import dev.lockstep.sql.pipeline.statement.RowLock;
-import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.routine.Op;
 import java.sql.SQLException;
@@ -86,13 +86,8 @@ final class StepPlanner {
     if (plan.needsSteps() && !transaction.isInCall) {
       throw StepwiseCalls.needed();
     }
-    if (transaction.deferring != null && plan.defines() && traits.analyzer(execute).isLimited()) {
-      // The rights of deferred triggers were checked with the writes that have queued them.
-      throw new RefusedException(
-          Failures.statement(
-              SqlState.OBJECT_IN_USE,
-              "a user without the privilege CREATE cannot define objects after a write that has"
-                  + " deferred triggers; commit first"));
+    if (plan.has(Op.OnDeferred.class)) {
+      checkDeferredTriggers(execute, analyses, transaction);
     }
     if (!plan.writes()) {
       int used = transaction.active().definesSchema() ? version : plan.schemaVersion();
@@ -109,6 +104,34 @@ final class StepPlanner {
       transaction.deferring = execute;
     }
     return plan;
+  }
+
+  /** A trigger's function may have changed since its event was queued. */
+  private void checkDeferredTriggers(
+      Execute execute, List<Analysis> analyses, OpenTransaction transaction)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    List<AnalyzedStatement> fired = new ArrayList<>();
+    for (AnalyzedStatement statement : Analysis.statementsOf(analyses)) {
+      ProgramFacts program = statement.program();
+      if (program != null && program.deferred().isEmpty()) {
+        transaction.queuedTriggers.addAll(program.queuedTriggers());
+      } else if (program != null) {
+        transaction.queuedTriggers.stream()
+            .map(program.deferred()::get)
+            .filter(Objects::nonNull)
+            .forEach(fired::add);
+      }
+    }
+    if (fired.isEmpty() || !permissions.dependsOnObjects(execute.settings())) {
+      return;
+    }
+    fired.forEach(each -> transaction.queuedTriggers.addAll(each.program().queuedTriggers()));
+    try {
+      RightsFacts own = transaction.active().schema().ownRights(traits.analyzer(execute), fired);
+      permissions.check(List.of(new Analysis(fired)), execute.settings(), own);
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, 0));
+    }
   }
 
   /** Analyzes for the state that a transaction sees. */

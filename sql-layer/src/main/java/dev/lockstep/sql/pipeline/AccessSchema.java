@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -179,7 +180,19 @@ final class AccessSchema implements AutoCloseable {
     String sql = view == null ? statement.sql() : view.sql();
     RequiredRights named =
         sql.isEmpty() ? RequiredRights.NOTHING : required(StatementShape.of(sql), statement.kind());
+    if (!sql.isEmpty()) {
+      named = named.and(forCounters(statement));
+    }
     return tables.complete(view == null ? named : named.and(view.rights()));
+  }
+
+  /** Lowering hides the forms by which a statement is confined to one counter. */
+  private static RequiredRights forCounters(AnalyzedStatement statement) {
+    String sql = Objects.requireNonNullElse(statement.mode().originalSql(), statement.sql());
+    StatementShape shape = StatementShape.of(sql);
+    return SequenceUpdate.queryOf(sql) != null || statement.kind() == StatementKind.DDL
+        ? RequiredRights.NOTHING
+        : new CounterRights(new Words(sql, shape.tokens())).required(changes(shape));
   }
 
   private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
@@ -282,9 +295,6 @@ final class AccessSchema implements AutoCloseable {
     }
     List<RequiredRights> all = new ArrayList<>(List.of(general));
     tables.forEach((table, rights) -> all.add(RequiredRights.toUse(table, rights)));
-    boolean writes = !program.writtenRoots().isEmpty();
-    all.add(
-        new CounterRights(new Words(shape.sql(), shape.tokens())).required(writes ? changes : 0));
     return RequiredRights.all(all);
   }
 

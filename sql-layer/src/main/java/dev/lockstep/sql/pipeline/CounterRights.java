@@ -20,8 +20,8 @@ record CounterRights(Words words) {
     List<RequiredRights> all = new ArrayList<>();
     for (int i = 1; i < words.size(); i++) {
       if (SqlNames.same(words.unquoted(i), CounterUpdate.TABLE) && isTableAt(i)) {
-        boolean isTarget = changes != 0 && isTargetAt(i);
-        String table = isTarget && words.are(0, "REPLACE") ? tableOfSet() : tableOfRow(i);
+        boolean isTarget = isTargetAt(i);
+        String table = isTarget && words.are(i - 1, "INTO") ? tableOfSet(i - 2) : tableOfRow(i);
         int onTable = isTarget ? Privilege.UPDATE.bit() : Privilege.SELECT.bit();
         all.add(
             table != null
@@ -68,10 +68,10 @@ record CounterRights(Words words) {
   }
 
   /** Returns the table whose counter a translated {@code setval} sets, or null. */
-  private String tableOfSet() {
-    Words.Range all = new Words.Range(0, words.size());
+  private String tableOfSet(int at) {
+    Words.Range all = new Words.Range(at, words.size());
     return words.contains(all, "UNION") || words.contains(all, "CONFLICT")
         ? null
-        : CounterUpdate.tableOfSet(words);
+        : CounterUpdate.tableOfSet(words, at);
   }
 }

@@ -537,11 +537,6 @@ public final class StatementAnalyzer implements AutoCloseable {
     return new RightsFacts(AccessList.read(connection), required);
   }
 
-  /** Whether the session's user has only the rights on some objects. */
-  public boolean isLimited() {
-    return options.isLimited();
-  }
-
   /**
    * Returns and caches the column and parameter types of one statement. May block or run long, so
    * do not call on an event loop.

@@ -44,8 +44,11 @@ public record Actor(String ownerOf, List<String> through) {
   }
 
   Rights rights(Rights caller, AccessList access) {
+    // An object that the list lacks is newer than the list, or gone. It has no rights to lend.
     Rights rights =
-        ownerOf == null ? caller : rightsOfOwner(access.ownerOf(ownerOf), caller, access);
+        ownerOf == null || !access.knows(ownerOf)
+            ? caller
+            : rightsOfOwner(access.ownerOf(ownerOf), caller, access);
     return through.size() == 2 && through.stream().allMatch(access::keepsAllRights)
         ? rights.usingAll()
         : rights;

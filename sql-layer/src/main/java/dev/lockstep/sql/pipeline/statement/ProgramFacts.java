@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the leader knows about a program, beyond what it writes to the log.
@@ -23,9 +24,15 @@ import java.util.regex.Pattern;
  * @param rights what the caller needs besides the rights for the parts, such as EXECUTE
  * @param needsSteps whether the program fails at statements that the leader can run as the steps of
  *     a transaction
+ * @param deferred by its key, each trigger that the program would fire if it had events. Only those
+ *     that the transaction may have queued need their rights
  */
 public record ProgramFacts(
-    RoutineProgram code, List<Part> parts, RequiredRights rights, boolean needsSteps) {
+    RoutineProgram code,
+    List<Part> parts,
+    RequiredRights rights,
+    boolean needsSteps,
+    Map<String, AnalyzedStatement> deferred) {
 
   /** Finds the calls that can make a huge value out of a number. */
   private static final Pattern LENGTHENING =
@@ -41,6 +48,24 @@ public record ProgramFacts(
 
   public ProgramFacts {
     parts = List.copyOf(parts);
+    deferred = Map.copyOf(deferred);
+  }
+
+  public ProgramFacts(
+      RoutineProgram code, List<Part> parts, RequiredRights rights, boolean needsSteps) {
+    this(code, parts, rights, needsSteps, Map.of());
+  }
+
+  public ProgramFacts withDeferred(Map<String, AnalyzedStatement> triggers) {
+    return new ProgramFacts(code, parts, rights, needsSteps, triggers);
+  }
+
+  /** Returns the keys of the triggers whose events the program may queue. */
+  public List<String> queuedTriggers() {
+    return code.routines().stream()
+        .flatMap(routine -> routine.code().stream())
+        .flatMap(op -> op instanceof Op.Defer defer ? Stream.of(defer.trigger()) : Stream.empty())
+        .toList();
   }
 
   /**
@@ -157,7 +182,7 @@ public record ProgramFacts(
         all.add(new Part(write.withSql(write.sql() + clause), part.actor(), part.bounded()));
       }
     }
-    return new ProgramFacts(changed, all, rights, needsSteps);
+    return new ProgramFacts(changed, all, rights, needsSteps, deferred);
   }
 
   /** Finds the rights for one SQL statement, or null if they are not known. */

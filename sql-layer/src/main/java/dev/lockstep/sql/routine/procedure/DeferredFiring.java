@@ -15,7 +15,9 @@ import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Translates SET CONSTRAINTS, which is also the step that fires deferred triggers at a commit. */
@@ -61,9 +63,25 @@ public record DeferredFiring(Catalog catalog, StatementTranslator translator) {
     if (!command.defers()) {
       fire(triggers, command.endsTransaction(), program);
     }
-    AnalyzedStatement statement = program.build(List.of()).toStatement();
+    AnalyzedStatement statement =
+        program
+            .build(List.of())
+            .withDeferred(command.defers() ? Map.of() : apart(triggers))
+            .toStatement();
     return statement.withMode(
         program.main.bound.effects(SetConstraints.AT_COMMIT, List.of()), List.of());
+  }
+
+  /** Compiles each trigger as its caller would run it, for the check of rights. */
+  private Map<String, AnalyzedStatement> apart(List<FunctionTrigger> triggers)
+      throws StatementException, SQLException {
+    Map<String, AnalyzedStatement> byKey = new HashMap<>();
+    for (FunctionTrigger trigger : triggers) {
+      ProgramCompiler program = new ProgramCompiler(catalog, translator, 0);
+      trigger.operations().forEach(each -> program.addTrigger(trigger, each, program.main));
+      byKey.put(keyOf(trigger), program.build(List.of()).toStatement());
+    }
+    return byKey;
   }
 
   private static void fire(List<FunctionTrigger> triggers, boolean isFinal, ProgramCompiler program)

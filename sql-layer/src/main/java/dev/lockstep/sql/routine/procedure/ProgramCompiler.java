@@ -118,7 +118,7 @@ public final class ProgramCompiler {
       FunctionTrigger trigger, String operation, Unit caller, TriggerUnit.Origin origin) {
     Routine function = catalog.routines().withoutInputs(trigger.function());
     RoutineRights known = new RoutineRights(catalog.routines());
-    // The write that queues a deferred trigger needs its rights. The commit fires those of all.
+    // A commit has the code of all deferred triggers, but needs rights only for the queued ones.
     Actor writer = origin == TriggerUnit.Origin.QUEUE ? Actor.SYSTEM : caller.actor;
     Actor actor = known.inside(function, known.firing(trigger, writer));
     Unit unit = new Unit(this, function, caller.namespace.inside(function, trigger), actor);

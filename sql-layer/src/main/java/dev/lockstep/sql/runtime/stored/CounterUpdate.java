@@ -76,10 +76,12 @@ public final class CounterUpdate {
     return set(table, "?1") + " WHERE " + stored(table) + " = ?2 RETURNING seq";
   }
 
-  /** Returns the table of a statement that begins like one of {@link #set}, or else null. */
-  public static String tableOfSet(Words words) {
-    String table = words.size() <= NAME_TOKEN ? null : words.unquoted(NAME_TOKEN);
-    return table != null && words.sql().startsWith(set(table, "")) ? table : null;
+  /** Returns the table if the beginning of a {@link #set} stands at a token, or else null. */
+  public static String tableOfSet(Words words, int at) {
+    String table = words.size() <= at + NAME_TOKEN ? null : words.unquoted(at + NAME_TOKEN);
+    return table != null && words.sql().startsWith(set(table, ""), words.tokens().get(at).start())
+        ? table
+        : null;
   }
 
   /** Returns the table of a statement that reserves or returns keys, or else null. */
