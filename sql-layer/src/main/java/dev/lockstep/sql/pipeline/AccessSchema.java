@@ -178,26 +178,19 @@ final class AccessSchema implements AutoCloseable {
   private RequiredRights ofText(AnalyzedStatement statement) throws SQLException {
     CallerView view = statement.callerView();
     String sql = view == null ? statement.sql() : view.sql();
+    // Lowering hides the forms by which a statement is confined to one counter.
+    String written = Objects.requireNonNullElse(statement.mode().originalSql(), statement.sql());
     RequiredRights named =
-        sql.isEmpty() ? RequiredRights.NOTHING : required(StatementShape.of(sql), statement.kind());
-    if (!sql.isEmpty()) {
-      named = named.and(forCounters(statement));
-    }
+        sql.isEmpty()
+            ? RequiredRights.NOTHING
+            : required(StatementShape.of(sql), statement.kind(), written);
     return tables.complete(view == null ? named : named.and(view.rights()));
   }
 
-  /** Lowering hides the forms by which a statement is confined to one counter. */
-  private static RequiredRights forCounters(AnalyzedStatement statement) {
-    String sql = Objects.requireNonNullElse(statement.mode().originalSql(), statement.sql());
-    StatementShape shape = StatementShape.of(sql);
-    return SequenceUpdate.queryOf(sql) != null || statement.kind() == StatementKind.DDL
-        ? RequiredRights.NOTHING
-        : new CounterRights(new Words(sql, shape.tokens())).required(changes(shape));
-  }
-
-  private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
+  private RequiredRights required(StatementShape shape, StatementKind kind, String written)
+      throws SQLException {
     return switch (kind) {
-      case QUERY, DML -> ofProgram(shape);
+      case QUERY, DML -> ofProgram(shape, written);
       case DDL, MAINTENANCE, PRAGMA_WRITE -> RequiredRights.CREATE;
       case SAVEPOINT_CONTROL, TRANSACTION_CONTROL -> RequiredRights.NOTHING;
       case PRAGMA_READ -> {
@@ -213,7 +206,7 @@ final class AccessSchema implements AutoCloseable {
             StatementShape.of(shape.sql().substring(shape.tokens().get(first).start()));
         yield explained.kind() == StatementKind.EXPLAIN
             ? RequiredRights.SUPERUSER
-            : required(explained, explained.kind());
+            : required(explained, explained.kind(), written);
       }
       case ACCESS -> RequiredRights.SUPERUSER;
     };
@@ -235,7 +228,7 @@ final class AccessSchema implements AutoCloseable {
     }
   }
 
-  private RequiredRights ofProgram(StatementShape shape) throws SQLException {
+  private RequiredRights ofProgram(StatementShape shape, String written) throws SQLException {
     SequenceUpdate.Query number = SequenceUpdate.queryOf(shape.sql());
     if (number != null && number.counter() != null) {
       // Whoever may insert can advance the table's counter anyway.
@@ -295,6 +288,10 @@ final class AccessSchema implements AutoCloseable {
     }
     List<RequiredRights> all = new ArrayList<>(List.of(general));
     tables.forEach((table, rights) -> all.add(RequiredRights.toUse(table, rights)));
+    if (Stream.concat(program.readRoots().stream(), program.writtenRoots().stream())
+        .anyMatch(root -> nameOf(root).equals(CounterUpdate.TABLE))) {
+      all.add(new CounterRights(Words.of(written)).required(changes));
+    }
     return RequiredRights.all(all);
   }
 

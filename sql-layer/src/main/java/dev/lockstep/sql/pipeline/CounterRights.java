@@ -38,8 +38,8 @@ record CounterRights(Words words) {
         || words.isOneOf(at - 1, "FROM", "JOIN", "INTO", "UPDATE", "IN")
         || words.isOneOf(at - 1, "ABORT", "FAIL", "IGNORE", "REPLACE", "ROLLBACK")
         || words.isSymbol(at - 1, '.')
-        || words.isSymbol(at - 1, ',')
-        || words.isSymbol(at - 1, '(');
+        || ((words.isSymbol(at - 1, ',') || words.isSymbol(at - 1, '('))
+            && words.contains(new Words.Range(0, at), "FROM"));
   }
 
   private int before(int at) {

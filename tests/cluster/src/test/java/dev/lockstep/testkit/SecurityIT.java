@@ -415,7 +415,9 @@ final class SecurityIT {
         assertRefused("42501", query::executeQuery);
         granting.execute("GRANT ALL PRIVILEGES ON ALL TABLES TO reader");
         assertThat(query.executeQuery().next()).isTrue();
-        assertRefused("55000", () -> granting.execute("REVOKE SELECT ON account FROM reader"));
+        granting.execute("REVOKE SELECT ON account FROM reader");
+        assertRefused("42501", query::executeQuery);
+        granting.execute("GRANT SELECT ON account TO reader");
         granting.execute("REVOKE ALL ON ALL TABLES FROM reader");
         assertRefused("42501", query::executeQuery);
         // One's own password, and no other.
@@ -430,9 +432,6 @@ final class SecurityIT {
       assertRefused("42710", () -> granting.execute("CREATE USER clerk"));
       assertRefused("55000", () -> granting.execute("DROP USER admin"));
       assertRefused("55000", () -> granting.execute("ALTER USER admin PASSWORD NULL"));
-      granting.execute("GRANT SELECT ON ALL TABLES TO PUBLIC");
-      assertRefused("55000", () -> granting.execute("REVOKE SELECT ON account FROM PUBLIC"));
-      granting.execute("REVOKE SELECT ON ALL TABLES FROM PUBLIC");
     }
   }
 
@@ -442,11 +441,12 @@ final class SecurityIT {
         Statement statement = admin.createStatement()) {
       statement.execute("CREATE USER passing");
       String revoke = "REVOKE SELECT ON account FROM passing";
-      assertRefused(
-          "55000", () -> statement.execute("GRANT SELECT ON ALL TABLES TO passing; " + revoke));
-      statement.execute(revoke);
-      statement.execute("GRANT SELECT ON ALL TABLES TO passing");
-      statement.execute("REVOKE SELECT ON ALL TABLES FROM passing; " + revoke);
+      statement.execute("GRANT SELECT ON ALL TABLES TO passing; " + revoke);
+      try (ResultSet held =
+          statement.executeQuery(
+              "SELECT 1 FROM lockstep.grants WHERE grantee = 'passing' AND object = 'account'")) {
+        assertThat(held.next()).isFalse();
+      }
 
       admin.setAutoCommit(false);
       statement.execute("DROP USER passing");

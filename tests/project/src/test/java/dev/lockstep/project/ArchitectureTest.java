@@ -82,6 +82,7 @@ final class ArchitectureTest {
       "runtime.routine",
       "runtime.value",
       "runtime.stored",
+      "runtime.access",
       "runtime.failure",
       "runtime.compute",
       "runtime.regex",

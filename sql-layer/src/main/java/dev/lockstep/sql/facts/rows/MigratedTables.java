@@ -1,5 +1,6 @@
 package dev.lockstep.sql.facts.rows;
 
+import dev.lockstep.sql.runtime.access.Ownership;
 import dev.lockstep.sql.runtime.feed.Feed;
 import dev.lockstep.sql.runtime.feed.Feeds;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
@@ -99,7 +100,8 @@ public final class MigratedTables {
     Words words = Words.of(sql);
     return switch (StatementShape.of(sql).kind()) {
       case QUERY, EXPLAIN, SAVEPOINT_CONTROL, PRAGMA_READ, PRAGMA_WRITE -> true;
-      case DML -> addWrite(words);
+      // A query that needs the renamed rights also names the renamed object.
+      case DML -> Ownership.isRename(sql) || addWrite(words);
       case DDL -> addDefinition(words);
       case MAINTENANCE -> !words.are(0, "VACUUM");
       case TRANSACTION_CONTROL, ACCESS -> false;

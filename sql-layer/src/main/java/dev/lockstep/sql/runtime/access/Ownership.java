@@ -63,6 +63,10 @@ public final class Ownership {
     return AccessTable.isChange(sql) || sql.startsWith(TRANSFER);
   }
 
+  public static boolean isRename(String sql) {
+    return sql.startsWith(RENAME);
+  }
+
   /** Returns the statement that lets rights follow an object to its new id. */
   public static String rename(String id, String newId) {
     String isOfObject =

@@ -87,7 +87,9 @@ public final class RightsMigration {
     int rights = row.rightsAsOneOfAll(object);
     if (rights != 0) {
       added.add(AccessRow.on(object.id(), row.grantee(), rights));
-    } else if (object.kind() == Securable.Kind.INTERNAL && row.kind().equals(AccessRow.ON_ALL)) {
+    } else if (object.kind() == Securable.Kind.INTERNAL
+        && row.kind().equals(AccessRow.ON_ALL)
+        && !Privilege.CREATE.in(row.rights())) {
       lose(row.grantee(), object.id(), row.rights() & Privilege.ON_ROWS);
     }
   }
