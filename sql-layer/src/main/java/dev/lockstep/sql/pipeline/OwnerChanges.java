@@ -1,7 +1,6 @@
 package dev.lockstep.sql.pipeline;
 
 import dev.lockstep.sql.catalog.Catalog;
-import dev.lockstep.sql.catalog.MaterializedView;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.hint.Hints;
 import dev.lockstep.sql.pipeline.statement.AccessChange;
@@ -23,7 +22,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Translates OWNER TO, REASSIGN OWNED and DROP OWNED. */
 record OwnerChanges(Catalog catalog, Securables securables) {
@@ -73,9 +71,6 @@ record OwnerChanges(Catalog catalog, Securables securables) {
     catalog.sequences().ownedBy(object.id()).stream()
         .filter(sequence -> !sequence.isCounter())
         .forEach(sequence -> names.add(sequence.name()));
-    Stream.ofNullable(catalog.schema().materializedView(object.id()))
-        .map(MaterializedView::query)
-        .forEach(query -> names.add(query.name()));
     catalog.schema().objects(SchemaObject.Kind.SHADOW_TABLE).stream()
         .map(shadow -> shadow.id().storedName())
         .filter(shadow -> TableRights.virtualTableOf(shadow).equals(object.id()))

@@ -25,7 +25,7 @@ final class TableRights {
   private final StatementCompiler compiler;
   private final Catalog catalog;
 
-  /** What the query of each view needs. Its caller is the view's reader. */
+  /** What each view's query needs. Its caller is the reader, or a materialized view's owner. */
   private final Map<String, RequiredRights> views = new HashMap<>();
 
   TableRights(StatementCompiler compiler) {
@@ -102,7 +102,8 @@ final class TableRights {
     }
     try {
       BodyRights.OfView used = BodyRights.ofView(view, catalog, new Expansion(compiler));
-      Actor holder = view.viewOptions().isSecurityInvoker() ? Actor.CALLER : Actor.ownerOf(id);
+      boolean isOfCaller = view.viewOptions().isSecurityInvoker() || view.owner() != null;
+      Actor holder = isOfCaller ? Actor.CALLER : Actor.ownerOf(id);
       List<RequiredRights> all = new ArrayList<>();
       for (RequiredRights.Demand demand : used.tables().demands()) {
         all.add(

@@ -81,8 +81,11 @@ public final class MissingFeatures {
               begins("SET CONSTRAINTS"),
               "SET CONSTRAINTS is not supported; use PRAGMA defer_foreign_keys = ON"),
           new Feature(
-              begins("SET ROLE", "SET _ ROLE", "SET AUTHORIZATION", "SET _ AUTHORIZATION"),
-              "a connection cannot change its user; connect as that user"),
+              begins("SET ROLE", "SET _ ROLE"),
+              "SET ROLE needs the driver of 0.6.0, and cannot be part of a routine"),
+          new Feature(
+              begins("SET AUTHORIZATION", "SET _ AUTHORIZATION"),
+              "a connection cannot change its user; use SET ROLE"),
           new Feature(
               begins("SET TRANSACTION", "SET SESSION CHARACTERISTICS AS TRANSACTION")
                   .and(has("READ ONLY", "READ WRITE")),

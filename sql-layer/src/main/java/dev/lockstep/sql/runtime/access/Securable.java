@@ -13,6 +13,7 @@ import static dev.lockstep.sql.runtime.access.Privilege.USAGE;
 import static dev.lockstep.sql.runtime.access.Privilege.maskOf;
 
 import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.runtime.stored.ObjectTable;
 import dev.lockstep.sql.runtime.stored.SequenceUpdate;
 import dev.lockstep.sql.runtime.stored.TemporaryObjects;
 import dev.lockstep.sql.syntax.text.QualifiedName;
@@ -101,8 +102,10 @@ public record Securable(String id, Kind kind, boolean isTemporary) {
     SortedMap<String, Securable> all = new TreeMap<>();
     all.put(DATABASE, new Securable(DATABASE, Kind.DATABASE, false));
     all.put(PUBLIC_SCHEMA, new Securable(PUBLIC_SCHEMA, Kind.SCHEMA, false));
+    // The query of a materialized view is a part of its table.
+    String parts = ObjectTable.exists(connection) ? " AND NOT " + ObjectTable.IS_OWNED_VIEW : "";
     try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(OBJECTS)) {
+        ResultSet row = statement.executeQuery(OBJECTS + parts)) {
       while (row.next()) {
         String id = SqlNames.lower(row.getString(1));
         Kind kind = row.getBoolean(3) ? Kind.SEQUENCE : row.getBoolean(4) ? Kind.FEED : Kind.TABLE;

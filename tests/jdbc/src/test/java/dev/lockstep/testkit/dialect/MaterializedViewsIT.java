@@ -151,10 +151,11 @@ final class MaterializedViewsIT {
   @Test
   void noRightOpensTheQueryOfAView() throws SQLException {
     run(boss, "CREATE SCHEMA north; CREATE SCHEMA south");
+    run(boss, "GRANT USAGE ON SCHEMA north, south TO clerk");
     run(boss, "ALTER DEFAULT PRIVILEGES IN SCHEMA north GRANT SELECT ON TABLES TO clerk");
-    run(boss, "GRANT SELECT ON ALL TABLES IN SCHEMA south TO clerk");
     run(boss, "CREATE MATERIALIZED VIEW north.revoked AS TABLE sale");
     run(boss, "CREATE MATERIALIZED VIEW south.granted AS TABLE sale");
+    run(boss, "GRANT SELECT ON ALL TABLES IN SCHEMA south TO clerk");
     run(boss, "REVOKE SELECT ON north.revoked FROM clerk");
 
     try (Connection clerk = connect("clerk")) {

@@ -107,7 +107,7 @@ final class PgConnectionIT {
   }
 
   @Test
-  void aSessionMaySetOnlyTheRoleThatItHas() throws SQLException {
+  void aSessionWithoutUsersMaySetOnlyTheRoleThatItHas() throws SQLException {
     String own = (String) value("SELECT current_user");
     try (Statement statement = connection.createStatement()) {
       statement.execute("SET ROLE '" + own + "'");
@@ -116,9 +116,9 @@ final class PgConnectionIT {
       statement.execute("RESET ROLE");
 
       for (String sql : new String[] {"SET ROLE ada", "SET ROLE 'ada'; DROP TABLE t"}) {
-        assertThatExceptionOfType(SQLFeatureNotSupportedException.class)
+        assertThatExceptionOfType(SQLException.class)
             .isThrownBy(() -> statement.execute(sql))
-            .withMessageContaining("cannot change its user");
+            .withMessageContaining("role \"ada\" does not exist");
       }
     }
     assertThat(value("SELECT current_user || count(*) FROM t")).isEqualTo(own + 0);

@@ -209,6 +209,7 @@ final class SchemasIT {
       try (Connection boss = DriverManager.getConnection(url + "boss")) {
         run(boss, "CREATE SEQUENCE south.number; CREATE FEED everything ON ALL TABLES KEEP 1 DAYS");
         run(boss, "CREATE USER north PASSWORD 'long-enough'");
+        run(boss, "GRANT USAGE ON SCHEMA north, south TO north");
         run(boss, "GRANT ALL ON ALL TABLES IN SCHEMA public TO north");
         run(boss, "GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO north");
         run(boss, "GRANT SELECT ON north.item TO north");
@@ -223,7 +224,7 @@ final class SchemasIT {
         fails("42501", user, "DELETE FROM north.item");
         fails("42501", user, "SELECT nextval('south.number')");
         fails("42501", user, "CREATE SCHEMA mine");
-        fails("42501", user, "ALTER TABLE south.item SET SCHEMA north");
+        fails("42501", user, "ALTER SEQUENCE south.number SET SCHEMA north");
         assertThat(query(user, "SELECT table_name FROM everything WHERE table_name IS NOT NULL"))
             .containsExactly("item");
       }
