@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,7 @@ public final class Catalog {
   private static final String SCHEMA_TABLE = "sqlite_schema";
 
   private final Connection connection;
+  private final Set<String> deterministicFunctions = new HashSet<>();
   private final boolean standard;
   private final Schema.Source source;
   private final Map<String, CatalogTable> tables = new HashMap<>();
@@ -476,6 +478,23 @@ public final class Catalog {
             .map(StoredDefinition::name)
             .filter(name -> !name.startsWith(InternalTables.PREFIX));
     return Stream.concat(stored, Stream.of(SCHEMA_TABLE)).toList();
+  }
+
+  /** Whether all scalar functions of this name are declared deterministic to SQLite. */
+  public boolean isDeterministic(String function) throws SQLException {
+    if (deterministicFunctions.isEmpty()) {
+      // 2048 is SQLITE_DETERMINISTIC.
+      try (PreparedStatement statement =
+              connection.prepareStatement(
+                  "SELECT name FROM temp.pragma_function_list WHERE type = 's'"
+                      + " GROUP BY name HAVING min(flags & 2048)");
+          ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          deterministicFunctions.add(row.getString(1));
+        }
+      }
+    }
+    return deterministicFunctions.contains(SqlNames.lower(function));
   }
 
   /** Whether SQLite itself has a function of this lower-case name. */

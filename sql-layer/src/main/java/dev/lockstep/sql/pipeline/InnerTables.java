@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.legacy.LateralRows;
+import dev.lockstep.sql.lower.AddedQueries;
 import dev.lockstep.sql.pipeline.statement.InsertTarget;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -168,7 +169,8 @@ final class InnerTables {
       items.addAll(items(select.from(), common));
     }
     List<Use> uses = items.stream().flatMap(item -> item.uses.stream()).toList();
-    if (!uses.isEmpty() && (!LockRequest.hasRowsOfSources(query) || !query.limits().isEmpty())) {
+    boolean isLimited = !query.limits().isEmpty() && !AddedQueries.isFence(query);
+    if (!uses.isEmpty() && (!LockRequest.hasRowsOfSources(query) || isLimited)) {
       throw refusal("a view or subquery with DISTINCT, GROUP BY, aggregates, UNION or LIMIT");
     }
     QueryTree.Select select = query.selects().getFirst();

@@ -5,6 +5,7 @@ import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.ddl.mode.ModeWarnings;
 import dev.lockstep.sql.facts.determinism.TextRules;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
+import dev.lockstep.sql.lower.barrier.Barriers;
 import dev.lockstep.sql.lower.rewrite.RewriteRule;
 import dev.lockstep.sql.pipeline.explain.ExplainClause;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -163,8 +164,42 @@ public final class StatementCompiler {
     return analyzeSql(shape).get(0);
   }
 
-  /** Compiles a text in SQLite's dialect. SQLite's errors are thrown as they are. */
+  /**
+   * Compiles a text in SQLite's dialect, and adds the {@link Barriers} of the views that it reads.
+   * SQLite's errors are thrown as they are.
+   */
   AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
+    AnalyzedStatement compiled = compileAsItIs(shape);
+    // In SQLite's mode, a stored definition is also the text that its author sees.
+    boolean takesBarriers =
+        switch (shape.kind()) {
+          case QUERY, DML, EXPLAIN -> true;
+          case DDL -> mode.isStandard() || createsTable(shape);
+          default -> false;
+        };
+    String sql = takesBarriers ? Barriers.addedTo(shape, mode.catalog()) : shape.sql();
+    if (sql.equals(shape.sql())) {
+      return compiled;
+    }
+    try {
+      StatementShape guarded = StatementShape.of(sql);
+      sqlite.checkText(guarded);
+      return compileAsItIs(guarded);
+    } catch (SQLException e) {
+      throw Refusal.unsupported(
+          "this condition cannot be kept from the rows that a view hides; simplify it ("
+              + SqliteCompiler.statementError(e).message()
+              + ")");
+    }
+  }
+
+  private static boolean createsTable(StatementShape shape) {
+    return shape.word(0).equals("CREATE")
+        && List.of(shape.word(1), shape.word(2)).contains("TABLE");
+  }
+
+  private AnalyzedStatement compileAsItIs(StatementShape shape)
+      throws StatementException, SQLException {
     return hasSystem
         ? SystemStatements.compile(shape, sqlite, mode.catalog())
         : sqlite.compile(shape);

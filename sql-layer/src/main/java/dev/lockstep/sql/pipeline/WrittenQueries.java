@@ -32,7 +32,15 @@ final class WrittenQueries extends TreeWalker<RuntimeException> {
   @Override
   public void query(QueryTree query) {
     if (query.selects().get(0).outputs().stream()
-        .anyMatch(output -> Candidates.FILTER.equals(output.alias()))) {
+        .map(QueryTree.Output::alias)
+        .anyMatch(label ->
+            Candidates.FILTER.equals(label)
+                || AddedQueries.PROBE.equals(label)
+                || AddedQueries.GATE.equals(label))) {
+      return;
+    } else if (AddedQueries.isFence(query)) {
+      // Its conditions are copies.
+      join(query.selects().getFirst().from().getLast());
       return;
     } else if (defines(query, AddedQueries.COPY) || defines(query, AddedQueries.CANDIDATES)) {
       return;

@@ -11,6 +11,7 @@ import dev.lockstep.sql.ddl.source.SqlTexts;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
 import dev.lockstep.sql.legacy.schema.RoutineView;
+import dev.lockstep.sql.lower.barrier.Barriers;
 import dev.lockstep.sql.runtime.error.InvalidStatementException;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
@@ -96,7 +97,14 @@ public final class Migration {
     return object.kind() == Kind.TABLE
         ? CLOCK.matcher(object.stored().sql()).find()
             && !truthfulDefaults(object, catalog).isEmpty()
-        : object.hasOldPath() || (!object.row().hasPresentDialect() && hasSource(object));
+        : object.hasOldPath() || ((!object.row().hasPresentDialect() || lacksBarriers(object, catalog))
+            && hasSource(object));
+  }
+
+  /** An object of 0.5.0 has none, and one that relied on an index may need them once it is gone. */
+  private static boolean lacksBarriers(SchemaObject object, Catalog catalog) throws SQLException {
+    return (object.kind().isQuery() || object.kind() == Kind.TRIGGER)
+        && Barriers.areMissingIn(object, catalog);
   }
 
   private static boolean hasSource(SchemaObject object) {
@@ -149,6 +157,10 @@ public final class Migration {
     if (forms == null) {
       return object.stored().label()
           + " stays as it is stored: its text is invalid, or means something else";
+    }
+    if (object.row().hasPresentDialect() && forms.stored().equals(object.stored().sql())) {
+      // Otherwise the leader would migrate it for ever.
+      return object.stored().label() + " stays as it is stored: its translation is the same";
     }
     List<SchemaObject> users = new ArrayList<>();
     if (!SqlTexts.areAlike(forms.stored(), object.stored().sql())) {
