@@ -82,7 +82,7 @@ final class ViewOptionsTest {
               "CREATE VIEW w WITH (security_barier) AS SELECT 1", "22023",
               "CREATE VIEW w WITH (security_barrier = '*/') AS SELECT 1", "22023",
               "CREATE VIEW w WITH (security_barrier, security_barrier) AS SELECT 1", "22023",
-              "CREATE VIEW w WITH (check_option = local) AS SELECT 1", "0A000",
+              "CREATE VIEW w WITH (check_option = local) AS SELECT 1", "0AL01",
               "ALTER VIEW v SET (fillfactor = 50)", "22023",
               "ALTER VIEW t SET (security_barrier)", "42809",
               "ALTER VIEW w SET (security_barrier)", "42P01")
