@@ -333,6 +333,8 @@ CREATE VIEW "a_total" AS SELECT count(*)::int AS n FROM team, daily, days() AS d
 
 CREATE VIEW "commented" AS SELECT code /* a / * b */ FROM page;
 
+CREATE VIEW "guarded" (n) WITH (security_barrier=true, security_invoker=off) AS SELECT 1;
+
 \if :lockstep
 CREATE VIEW "latest" AS SELECT max(position) AS position FROM changes;
 \endif

@@ -60,6 +60,7 @@ INSERT INTO item (stock, price) VALUES (100, 1.50);
 INSERT INTO sale (item, qty, sold) VALUES (1, 7, '2026-01-31 23:30:00.123456+00');
 
 CREATE VIEW a_total AS SELECT 1 AS n;
+CREATE VIEW guarded (n) WITH (security_barrier, security_invoker = off) AS SELECT 1;
 CREATE FUNCTION twice(n INT) RETURNS INT IMMUTABLE RETURN n * 2;
 CREATE FUNCTION twice(t TEXT) RETURNS TEXT LANGUAGE sql AS 'SELECT t || t';
 CREATE VIEW daily AS SELECT sold::date AS day, twice(qty) AS a_total, $$it's$$ AS note FROM sale;

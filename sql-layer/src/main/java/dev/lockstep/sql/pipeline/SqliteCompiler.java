@@ -227,7 +227,7 @@ public final class SqliteCompiler {
     return compile(new SqliteText(statement));
   }
 
-  private AnalyzedStatement compile(SqliteText text) throws StatementException, SQLException {
+  AnalyzedStatement compile(SqliteText text) throws StatementException, SQLException {
     inlining.check(text);
     StatementShape shape = text.shape();
     return switch (shape.kind()) {

@@ -13,6 +13,7 @@ import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.feed.FeedStatement;
 import dev.lockstep.sql.runtime.stored.SqlMode;
+import dev.lockstep.sql.syntax.SqliteText;
 import dev.lockstep.sql.syntax.WindowAggregates;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.StatementShape;
@@ -169,7 +170,8 @@ public final class StatementCompiler {
    * SQLite's errors are thrown as they are.
    */
   AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
-    AnalyzedStatement compiled = compileAsItIs(shape);
+    SqliteText text = new SqliteText(shape);
+    AnalyzedStatement compiled = compileAsItIs(text);
     // In SQLite's mode, a stored definition is also the text that its author sees.
     boolean takesBarriers =
         switch (shape.kind()) {
@@ -177,14 +179,14 @@ public final class StatementCompiler {
           case DDL -> mode.isStandard() || createsTable(shape);
           default -> false;
         };
-    String sql = takesBarriers ? Barriers.addedTo(shape, mode.catalog()) : shape.sql();
+    String sql = takesBarriers ? Barriers.addedTo(text, mode.catalog()) : shape.sql();
     if (sql.equals(shape.sql())) {
       return compiled;
     }
     try {
       StatementShape guarded = StatementShape.of(sql);
       sqlite.checkText(guarded);
-      return compileAsItIs(guarded);
+      return compileAsItIs(new SqliteText(guarded));
     } catch (SQLException e) {
       throw Refusal.unsupported(
           "this condition cannot be kept from the rows that a view hides; simplify it ("
@@ -198,11 +200,10 @@ public final class StatementCompiler {
         && List.of(shape.word(1), shape.word(2)).contains("TABLE");
   }
 
-  private AnalyzedStatement compileAsItIs(StatementShape shape)
-      throws StatementException, SQLException {
+  private AnalyzedStatement compileAsItIs(SqliteText text) throws StatementException, SQLException {
     return hasSystem
-        ? SystemStatements.compile(shape, sqlite, mode.catalog())
-        : sqlite.compile(shape);
+        ? SystemStatements.compile(text.shape(), sqlite, mode.catalog())
+        : sqlite.compile(text);
   }
 
   /** Like {@link #compile}, but gives SQLite's errors their place and advice. */

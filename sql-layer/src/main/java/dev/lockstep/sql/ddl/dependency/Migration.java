@@ -97,8 +97,9 @@ public final class Migration {
     return object.kind() == Kind.TABLE
         ? CLOCK.matcher(object.stored().sql()).find()
             && !truthfulDefaults(object, catalog).isEmpty()
-        : object.hasOldPath() || ((!object.row().hasPresentDialect() || lacksBarriers(object, catalog))
-            && hasSource(object));
+        : object.hasOldPath()
+            || ((!object.row().hasPresentDialect() || lacksBarriers(object, catalog))
+                && hasSource(object));
   }
 
   /** An object of 0.5.0 has none, and one that relied on an index may need them once it is gone. */

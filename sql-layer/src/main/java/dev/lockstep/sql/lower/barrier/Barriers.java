@@ -4,13 +4,14 @@ import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.UncheckedSqlException;
+import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.SqliteText;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.text.SqlToken;
@@ -41,15 +42,18 @@ public final class Barriers extends TreeWalker<RuntimeException> {
   /**
    * Returns a statement with the barriers that it needs. Most need none, and so does a result.
    *
-   * @param shape a statement that SQLite accepts
+   * @param text a statement that SQLite accepts
    * @throws StatementException if it may read a view, and the parser cannot read it
    */
-  public static String addedTo(StatementShape shape, Catalog catalog)
+  public static String addedTo(SqliteText text, Catalog catalog)
       throws StatementException, SQLException {
+    StatementShape shape = text.shape();
     if (!mayReadView(shape, catalog.schema())) {
       return shape.sql();
+    } else if (text.tree() == null) {
+      throw Refusal.unsupported("this syntax in a statement that reads a view");
     }
-    return addedTo(ParsedStatement.of(shape.sql(), Dialect.SQLITE), catalog);
+    return addedTo(new ParsedStatement(shape.sql(), text.tree()), catalog);
   }
 
   /** Whether the stored form of a view or trigger needs a barrier that it does not have. */
