@@ -113,6 +113,7 @@ final class ArchitectureTest {
       "bind.describe",
       "lower.analytical",
       "lower",
+      "lower.barrier",
       "pipeline.standard",
       // Definitions, and the folding of routines into statements.
       "ddl.hint",
