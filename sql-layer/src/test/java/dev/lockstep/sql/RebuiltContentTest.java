@@ -3,10 +3,10 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,15 +48,15 @@ final class RebuiltContentTest {
     writer.close();
   }
 
-  private Map<String, Integer> rights(String sql) throws Exception {
-    return analyzer.required(analyzer.analyze(sql).statements().get(0)).tables();
+  private RequiredRights rights(String sql) throws Exception {
+    return analyzer.required(analyzer.analyze(sql).statements().get(0));
   }
 
   @Test
   void rightsToOtherTablesAreKnown() throws Exception {
-    assertThat(rights("SELECT id FROM item")).isEqualTo(Map.of("item", 1));
-    assertThat(rights("SELECT * FROM ft")).isEqualTo(Map.of("ft", 1));
-    assertThat(rights("SELECT * FROM of_view")).isEqualTo(Map.of("of_view", 1));
+    assertThat(rights("SELECT id FROM item")).isEqualTo(RequiredRights.toUse("item", 1));
+    assertThat(rights("SELECT * FROM ft")).isEqualTo(RequiredRights.toUse("ft", 1));
+    assertThat(rights("SELECT * FROM of_view")).isEqualTo(RequiredRights.toUse("of_view", 1));
   }
 
   @Test

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ColumnInfo;
 import dev.lockstep.sql.pipeline.statement.Explanation;
+import dev.lockstep.sql.pipeline.statement.Need;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.stored.SqlMode;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,10 +97,18 @@ final class ClientCallTest {
     assertThat(call.columns()).extracting(ColumnInfo::label).containsExactly(label);
   }
 
+  private List<String> objectsOfCaller(AnalyzedStatement statement) throws Exception {
+    return analyzer.required(statement).demands().stream()
+        .filter(demand -> demand.actor().equals(Actor.CALLER))
+        .map(demand -> ((Need.OnObject) demand.need()).id())
+        .filter(id -> !id.equals(Securable.PUBLIC_SCHEMA))
+        .toList();
+  }
+
   @Test
   void callerNeedsNoRightsInsideSecurityDefiner() throws Exception {
-    assertThat(analyzer.required(analyze("CALL pay(?, ?, ?)")).tables())
-        .containsOnlyKeys("account", "lockstep_routine_note");
+    assertThat(objectsOfCaller(analyze("CALL pay(?, ?, ?)")))
+        .containsOnly("account", "lockstep_routine_note");
   }
 
   @Test
@@ -105,9 +117,8 @@ final class ClientCallTest {
     AnalyzedStatement definer = analyze("SELECT trusted_funds(1) AS n FROM label");
 
     assertThat(definer.sql()).isEqualTo(invoker.sql());
-    assertThat(analyzer.required(invoker).tables()).containsOnlyKeys("label", "account");
-    assertThat(analyzer.required(definer).tables())
-        .containsOnlyKeys("label", "lockstep_routine_trusted_funds");
+    assertThat(objectsOfCaller(invoker)).containsOnly("label", "account");
+    assertThat(objectsOfCaller(definer)).containsOnly("label", "lockstep_routine_trusted_funds");
     assertThat(analyzer.requiredIfKnown(definer)).isEqualTo(analyzer.required(definer));
   }
 
