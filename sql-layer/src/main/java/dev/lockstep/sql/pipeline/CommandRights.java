@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
+import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.ddl.handler.RoutineReferences;
@@ -72,7 +73,9 @@ final class CommandRights {
   }
 
   private RequiredRights of(String sql) throws StatementException, SQLException {
-    RoutineCommand command = RoutineCommandParser.parse(sql);
+    // The parser of routines would take SET SCHEMA for a setting.
+    RoutineCommand command =
+        SchemaChanges.commandIn(sql) == null ? RoutineCommandParser.parse(sql) : null;
     if (command != null) {
       return objects.toNameAllIn(sql).and(of(command));
     }
