@@ -3,6 +3,9 @@ package dev.lockstep.sql.pipeline;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
+import java.util.stream.IntStream;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
@@ -59,17 +62,34 @@ final class CommandRights {
    */
   static RequiredRights of(String sql, ScriptSchema schema)
       throws StatementException, SQLException {
-    boolean isRefresh = sql.regionMatches(true, 0, "REFRESH", 0, "REFRESH".length());
-    if (!schema.isStandard()
-        || !(isRefresh || schema.options().isLimited())
-        || !VERBS.matcher(sql).lookingAt()) {
+    if (!schema.isStandard() || !VERBS.matcher(sql).lookingAt()) {
       return null;
     }
     try {
-      return new CommandRights(schema.newCompiler()).of(sql);
+      return schema.options().isLimited() || runsQuery(sql)
+          ? new CommandRights(schema.newCompiler()).of(sql)
+          : null;
     } catch (StatementException reportedByTheTranslation) {
       return CREATE;
     }
+  }
+
+  /** The owners of a query's views and definers may lack a right, whoever sends it. */
+  private static boolean runsQuery(String sql) throws StatementException {
+    Words words = Words.of(sql);
+    boolean mayBe =
+        words.are(0, "REFRESH")
+            || (words.are(0, "CREATE")
+                && IntStream.rangeClosed(1, 3)
+                    .anyMatch(at -> words.isOneOf(at, "TABLE", "MATERIALIZED"))
+                && words.contains(new Words.Range(0, words.size()), "AS"));
+    if (!mayBe) {
+      return false;
+    }
+    StatementTree tree = new SqlParser(sql, Dialect.EXTENDED).parseWithHints().orRespelled().tree();
+    return tree instanceof Definition.Refresh
+        || tree instanceof Definition.CreateTableAs
+        || tree instanceof Definition.CreateMaterializedView;
   }
 
   private RequiredRights of(String sql) throws StatementException, SQLException {
