@@ -77,7 +77,8 @@ final class DefinitionRights {
               .and(ofClauses(table.clauses()))
               .and(ofParts(table, table.head().name()));
       case Definition.CreateTableAs table ->
-          toCreate(table.head()).and(toRun(table.query(), catalog.namespace()));
+          toCreate(table.head())
+              .and(table.withData() ? toRun(table.query(), catalog.namespace()) : NOTHING);
       case Definition.CreateView view -> toCreate(view.head());
       case Definition.CreateMaterializedView view ->
           toCreate(view.head())
