@@ -3,6 +3,7 @@ package dev.lockstep.sql.pipeline;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
+import java.util.stream.Stream;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.MaterializedView;
@@ -74,6 +75,7 @@ final class DefinitionRights {
     return switch (definition) {
       case Definition.CreateTable table ->
           toCreate(table.head())
+              .and(toAddKeys(table))
               .and(ofClauses(table.clauses()))
               .and(ofParts(table, table.head().name()));
       case Definition.CreateTableAs table ->
@@ -132,12 +134,31 @@ final class DefinitionRights {
 
   private RequiredRights toCreate(Definition.Head head) throws SQLException {
     String name = head.name().name();
-    boolean isTemporary =
-        head.temporary()
-            || (head.name().schema() != null && head.name().schema().matches("(?i)(pg_)?temp"));
     RequiredRights toCreate =
-        isTemporary ? objects.toCreateTemporary(name) : objects.toCreate(name, true);
+        isTemporary(head) ? objects.toCreateTemporary(name) : objects.toCreate(name, true);
     return head.orReplace() ? toCreate.and(objects.toAlter(name)) : toCreate;
+  }
+
+  private static boolean isTemporary(Definition.Head head) {
+    return head.temporary()
+        || (head.name().schema() != null && head.name().schema().matches("(?i)(pg_)?temp"));
+  }
+
+  /** PostgreSQL adds keys by the name of the new table, so they need USAGE on its schema. */
+  private static RequiredRights toAddKeys(Definition.CreateTable table) {
+    boolean hasKey =
+        Stream.concat(
+                table.constraints().stream(),
+                table.columns().stream().flatMap(column -> column.constraints().stream()))
+            .map(Constraint::rule)
+            .anyMatch(rule ->
+                rule instanceof Constraint.PrimaryKey
+                    || rule instanceof Constraint.Unique
+                    || rule instanceof Constraint.Exclusion
+                    || rule instanceof Constraint.ForeignKey);
+    return hasKey && !isTemporary(table.head())
+        ? RequiredRights.toName(table.head().name().name())
+        : NOTHING;
   }
 
   private RequiredRights toRun(QueryTree query, Namespace caller)
