@@ -113,6 +113,7 @@ final class CommandRights {
         Routine replaced = create.orReplace() ? routines.twinOf(create.routine()) : null;
         yield objects
             .toCreate(create.routine().name(), true)
+            .and(objects.toNameAllIn(create.routine()))
             .and(replaced == null ? NOTHING : toOwn(replaced));
       }
       case RoutineCommand.Drop drop -> toDrop(drop);

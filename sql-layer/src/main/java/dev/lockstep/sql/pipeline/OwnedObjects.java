@@ -1,5 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
@@ -92,6 +94,22 @@ record OwnedObjects(Catalog catalog) {
               || catalog.schema().relation(InternalTables.TYPE_VIEW_PREFIX + name) != null
               || catalog.routines().has(name))) {
         all.add(RequiredRights.toName(name));
+      }
+    }
+    return RequiredRights.all(all);
+  }
+
+  /** PostgreSQL resolves the names in a body of the language SQL when the routine is created. */
+  RequiredRights toNameAllIn(Routine routine) {
+    List<RequiredRights> all = new ArrayList<>();
+    Words words = Words.of(routine.language() == Routine.Language.SQL ? routine.source() : "");
+    for (int i = 2; i < words.size(); i++) {
+      for (Namespace.Space space : Namespace.Space.values()) {
+        String stored =
+            words.isSymbol(i - 1, '.') ? catalog.namespace().findAt(space, words, i) : null;
+        if (stored != null) {
+          all.add(RequiredRights.toName(stored));
+        }
       }
     }
     return RequiredRights.all(all);
