@@ -271,15 +271,17 @@ public final class TextAnalysis implements AutoCloseable {
   }
 
   /**
-   * Lets the writing steps of a statement need its rights, unless these are null.
+   * Lets the writing steps of a statement need its rights, unless these are null. A statement that
+   * happens to change nothing needs them too.
    *
    * @param includesGrants whether that also holds for steps that change rights
    */
   private static List<AnalyzedStatement> requiring(
       RequiredRights rights, List<AnalyzedStatement> steps, boolean includesGrants) {
+    boolean writes = steps.stream().anyMatch(AnalyzedStatement::writes);
     return steps.stream()
         .map(step ->
-            rights != null && step.writes() && (includesGrants || step.access() == null)
+            rights != null && step.writes() == writes && (includesGrants || step.access() == null)
                 ? step.withCallerView(new CallerView("", rights))
                 : step)
         .toList();
