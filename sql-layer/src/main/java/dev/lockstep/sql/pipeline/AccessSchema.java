@@ -1,5 +1,9 @@
 package dev.lockstep.sql.pipeline;
 
+import dev.lockstep.sql.bind.MentionBinder;
+import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Mention;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.facts.bytecode.VirtualTables;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
@@ -16,7 +20,7 @@ import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.runtime.system.SystemRead;
 import dev.lockstep.sql.runtime.system.SystemSchema;
 import dev.lockstep.sql.runtime.system.SystemTable;
-import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -37,7 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Finds the rights that a statement needs. Its bytecode shows the tables and views that it names,
@@ -251,10 +255,13 @@ final class AccessSchema implements AutoCloseable {
     }
     Map<String, Integer> tables = new TreeMap<>();
     for (int root : program.readRoots()) {
-      if (!sequenceRoots.contains(root) || !program.readColumns(root).equals(INCREMENT)) {
+      boolean isIncrement =
+          sequenceRoots.contains(root) && program.readColumns(root).equals(INCREMENT);
+      if (!isIncrement && !isOnlyTarget(root, program, shape)) {
         add(tables, nameOf(root), Privilege.SELECT.bit());
       }
     }
+    joinedTables(shape).forEach(table -> add(tables, table, Privilege.SELECT.bit()));
     int changes = changes(shape);
     for (int root : program.writtenRoots()) {
       add(tables, nameOf(root), changes);
@@ -307,43 +314,41 @@ final class AccessSchema implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns, as a bit set, the privileges that a write statement needs on the table that it
-   * changes. UPDATE and DELETE also need SELECT if their outcome depends on the table's columns.
-   */
-  private static int changes(StatementShape shape) {
-    String verb = shape.word(shape.verb());
-    boolean replaces =
-        verb.equals("REPLACE")
-            || (shape.word(shape.verb() + 1).equals("OR")
-                && shape.word(shape.verb() + 2).equals("REPLACE"));
-    int rights = replaces ? Privilege.DELETE.bit() : 0;
-    switch (verb) {
-      case "UPDATE" -> rights |= Privilege.UPDATE.bit() | toSearch(shape);
-      case "DELETE" -> rights |= Privilege.DELETE.bit() | toSearch(shape);
-      default -> rights |= Privilege.INSERT.bit();
+  /** SQLite also reads a table to change it. {@link ChangeRights} tells whether the user does. */
+  private boolean isOnlyTarget(int root, Program program, StatementShape shape) {
+    String table = nameOf(root);
+    if (program.writtenRoots().stream().map(this::nameOf).noneMatch(table::equals)) {
+      return false;
+    } else if (sequenceRoots.contains(root)) {
+      return shape.word(shape.verb()).equals("UPDATE");
     }
-    for (int i = shape.verb(); i < shape.tokens().size(); i++) {
-      if (shape.word(i).equals("RETURNING")) {
-        rights |= Privilege.SELECT.bit();
-      } else if (shape.word(i).equals("DO") && shape.word(i + 1).equals("UPDATE")) {
-        rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
-      }
-    }
-    return rights;
+    return shape.tokens().stream()
+            .filter(token -> SqlNames.same(token.unquoted(shape.sql()), table))
+            .count()
+        == 1;
   }
 
-  private static int toSearch(StatementShape shape) {
-    boolean isBlind =
-        SqlParser.tryParse(shape.sql()) instanceof StatementTree.SearchedChange change
-            && change.from().isEmpty()
-            && Stream.concat(
-                    change.clauses().stream(),
-                    change.assignments().stream().map(StatementTree.Assignment::value))
-                .noneMatch(value ->
-                    value.contains(
-                        node -> node.form() == Expression.Form.COLUMN || node.query() != null));
-    return isBlind ? 0 : Privilege.SELECT.bit();
+  private int changes(StatementShape shape) throws SQLException {
+    return ChangeRights.of(shape, compiler.mode().catalog());
+  }
+
+  /** Returns the tables of a statement with LEFT JOIN, which SQLite leaves out if it is unused. */
+  private List<String> joinedTables(StatementShape shape) throws SQLException {
+    boolean mayOmit =
+        IntStream.range(0, shape.tokens().size()).anyMatch(i -> shape.word(i).equals("LEFT"));
+    StatementTree tree = mayOmit ? SqlParser.tryParse(shape.sql()) : null;
+    if (tree == null) {
+      return List.of();
+    }
+    Catalog catalog = compiler.mode().catalog();
+    Set<String> names = new HashSet<>();
+    MentionBinder.of(new ParsedStatement(shape.sql(), tree), catalog)
+        .of(Mention.Entry.class)
+        .forEach(entry -> names.add(SqlNames.lower(entry.table())));
+    return catalog.schema().objects(SchemaObject.Kind.TABLE, SchemaObject.Kind.VIEW).stream()
+        .map(table -> table.id().storedName())
+        .filter(names::contains)
+        .toList();
   }
 
   private String nameOf(int root) {
