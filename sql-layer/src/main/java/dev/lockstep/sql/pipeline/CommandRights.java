@@ -3,13 +3,10 @@ package dev.lockstep.sql.pipeline;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
-import java.util.stream.IntStream;
-import dev.lockstep.sql.syntax.StatementTree;
-import dev.lockstep.sql.syntax.Definition;
-import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.ddl.handler.RoutineReferences;
+import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.pipeline.statement.RoutineRights;
@@ -19,8 +16,10 @@ import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.SqlParser;
+import dev.lockstep.sql.syntax.StatementTree;
 import dev.lockstep.sql.syntax.Utility;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -33,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Finds what a limited user needs for a statement that changes the schema. The translation cannot
@@ -71,6 +71,26 @@ final class CommandRights {
           : null;
     } catch (StatementException reportedByTheTranslation) {
       return CREATE;
+    }
+  }
+
+  /** Returns what a limited user needs for the types in a statement that is no definition. */
+  static RequiredRights forTypes(String sql, ScriptSchema schema)
+      throws StatementException, SQLException {
+    if (!schema.isStandard() || !schema.options().isLimited()) {
+      return NOTHING;
+    }
+    Catalog catalog = schema.sessionCatalog();
+    var types = catalog.schema().types();
+    Words words = Words.of(sql);
+    if (IntStream.range(0, words.size()).noneMatch(i -> types.contains(words.unquoted(i)))) {
+      return NOTHING;
+    }
+    try {
+      return NamedObjects.toNameTypesIn(
+          new SqlParser(sql, Dialect.EXTENDED).parseWithHints().orRespelled().tree(), catalog);
+    } catch (StatementException isOfRoutines) {
+      return NOTHING;
     }
   }
 

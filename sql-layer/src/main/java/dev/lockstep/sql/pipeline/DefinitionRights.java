@@ -3,7 +3,6 @@ package dev.lockstep.sql.pipeline;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.CREATE;
 import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
-import java.util.stream.Stream;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.ForeignKey;
 import dev.lockstep.sql.catalog.MaterializedView;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds what a limited user needs for a definition whose names are resolved. What is not known here
@@ -57,7 +57,11 @@ final class DefinitionRights {
 
   RequiredRights of(StatementTree tree) throws StatementException, SQLException {
     return switch (tree) {
-      case Definition definition -> objects.toNameAllIn(sql).and(ofDefinition(definition));
+      case Definition definition ->
+          objects
+              .toNameAllIn(sql)
+              .and(NamedObjects.toNameAllIn(tree, catalog))
+              .and(ofDefinition(definition));
       case StatementTree.Truncate truncate -> ofTruncation(truncate);
       case Command.Analyze(ObjectName table) when table != null -> toMaintain(table);
       case Command.Reindex(ObjectName table) when table != null -> toMaintain(table);

@@ -226,6 +226,7 @@ public final class TextAnalysis implements AutoCloseable {
     List<AnalyzedStatement> statements =
         outdated == null ? onSchemas(sql, rights) : migration(outdated);
     statements = statements == null ? onObjects(sql, isLast, rights) : statements;
+    statements = rights == null ? requiringTypes(sql, statements) : statements;
     statements = new FollowingRights(schema, definitions.isEmpty(), isLast).around(sql, statements);
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
@@ -284,6 +285,21 @@ public final class TextAnalysis implements AutoCloseable {
             rights != null && step.writes() == writes && (includesGrants || step.access() == null)
                 ? step.withCallerView(new CallerView("", rights))
                 : step)
+        .toList();
+  }
+
+  /** Lets a limited user's query or write need USAGE on the schemas of the types that it names. */
+  private List<AnalyzedStatement> requiringTypes(String sql, List<AnalyzedStatement> steps)
+      throws StatementException, SQLException {
+    RequiredRights rights = CommandRights.forTypes(sql, schema);
+    if (rights.demands().isEmpty()) {
+      return steps;
+    }
+    return steps.stream()
+        .map(step ->
+            step.callerView() instanceof CallerView(String own, RequiredRights others)
+                ? step.withCallerView(new CallerView(own, rights.and(others)))
+                : step.withCallerView(new CallerView(step.sql(), rights)))
         .toList();
   }
 
