@@ -160,8 +160,8 @@ public final class ClusterAddress {
   }
 
   /**
-   * Throws if a node rejected the credentials. The login is not retried on other nodes, because
-   * that would multiply an attacker's attempts.
+   * Throws if a node rejected the credentials, or the user lacks CONNECT. The login is not retried
+   * on other nodes, because that would multiply an attacker's attempts.
    */
   private static void throwIfFinal(ServerMessage.Failure failure) throws HttpException {
     if (failure.kind() == FailureKind.STATEMENT
@@ -170,6 +170,8 @@ public final class ClusterAddress {
       throw failure.message().equals(LoginDelays.TOO_MANY_FAILURES)
           ? HttpException.tooManyLogins()
           : HttpException.unauthorized(failure.message());
+    } else if (failure.sqlState().equals(SqlState.INSUFFICIENT_PRIVILEGE.code())) {
+      throw HttpException.ofSqlState(failure.sqlState(), failure.message());
     }
   }
 
