@@ -201,7 +201,17 @@ public final class BodyRights {
           tables.remove(inBody.id());
         }
       }
-      tables.addAll(finder.tablesIn(written.sql(), MentionBinder.of(written, catalog)));
+      Set<String> own = finder.tablesIn(written.sql(), MentionBinder.of(written, catalog));
+      tables.addAll(own);
+      // The stored form follows the rename of a table, and a function's body does not. Nothing
+      // then tells who reads that table, so both the owner and the reader must be allowed to.
+      String id = view.id().storedName();
+      for (String table : tables) {
+        if (!own.contains(table)) {
+          RequiredRights toRead = RequiredRights.on(table, Privilege.SELECT.bit());
+          calls = calls.and(toRead.as(new Actor(null, List.of(id, id))));
+        }
+      }
     }
     finder.add(forBuiltIns(stored));
     tables.forEach(table -> finder.add(RequiredRights.on(table, Privilege.SELECT.bit())));
@@ -212,8 +222,7 @@ public final class BodyRights {
       throws SQLException {
     try {
       return ofCalls(view.definition(), catalog, translator);
-    } catch (StatementException ofAnOlderDialect) {
-      // Then the view's owner needs the rights for all tables of the stored form.
+    } catch (StatementException noLongerFolds) {
       return RequiredRights.NOTHING;
     }
   }
