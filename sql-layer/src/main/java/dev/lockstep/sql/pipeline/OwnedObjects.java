@@ -1,8 +1,7 @@
 package dev.lockstep.sql.pipeline;
 
-import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.Catalog;
+import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
 import dev.lockstep.sql.catalog.TableModel;
@@ -11,6 +10,7 @@ import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.ObjectName;
+import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
