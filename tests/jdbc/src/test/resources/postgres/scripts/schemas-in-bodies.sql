@@ -85,6 +85,12 @@ SELECT id FROM ticket WHERE id - 5 IN (SELECT tickets FROM dashboard)
 > id int4
 > 7
 refused 0AL01: WITH tenant∷ticket AS (SELECT 1) SELECT * FROM dashboard
+WITH dashboard AS (SELECT 5 AS n) SELECT * FROM dashboard, public.dashboard d
+> n int4 | tickets int8 | fixed int8
+> 5 | 2 | 3
+WITH dashboard AS (SELECT tickets + 100 AS n FROM dashboard) SELECT * FROM dashboard
+> n int8
+> 102
 CREATE TABLE copied AS SELECT * FROM dashboard
 SELECT * FROM copied
 > tickets int8 | fixed int8
@@ -108,6 +114,12 @@ CREATE TABLE tenant.late AS SELECT 1 AS n
 SELECT * FROM lateness
 > lates int8
 > 1
+
+-- A path can lead the function of a view back to that view.
+CREATE VIEW tools.late AS SELECT lates FROM tenant.lateness WHERE lates > 0
+SET search_path = tools, public
+fails 54001: SELECT * FROM tenant.lateness
+SET search_path = tenant, public
 
 -- The current schema.
 CREATE FUNCTION public.home() RETURNS text LANGUAGE plpgsql SET search_path = public AS $$ BEGIN RETURN current_schema(); END $$
@@ -175,6 +187,9 @@ ALTER FUNCTION guard() SET search_path = tenant
 fails P0001: DELETE FROM task WHERE id = 8
 DELETE FROM task WHERE id = 1
 > 1 changed
+CREATE TABLE public.subtask (task int REFERENCES task ON DELETE SET NULL, seen bigint)
+CREATE TRIGGER counting BEFORE UPDATE ON subtask FOR EACH ROW EXECUTE FUNCTION count_tickets()
+refused 0AL01: DELETE FROM task WHERE id = 13
 
 -- A default follows the path. A check, an index and a generated column cannot.
 CREATE FUNCTION public.rate() RETURNS int LANGUAGE sql IMMUTABLE AS $$ SELECT 1 $$

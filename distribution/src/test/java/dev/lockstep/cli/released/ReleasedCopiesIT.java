@@ -3,6 +3,8 @@ package dev.lockstep.cli.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.ProgramRun;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -82,6 +84,10 @@ final class ReleasedCopiesIT {
       try (Connection connection =
           DriverManager.getConnection(mixed.jdbcUrl() + "?options=-c%20TimeZone=UTC")) {
         assertThat(connection.getClientInfo("timestamps")).isEqualTo("utc");
+        assertThat(new SchemaReader().readFromNode(connection).routines().objects("greet"))
+            .as("the trigger's function, which awaits its migration")
+            .singleElement()
+            .matches(SchemaObject::hasOldPath);
       }
     }
   }

@@ -2,6 +2,9 @@ package dev.lockstep.importer.own;
 
 import dev.lockstep.importer.dumpformat.RoutineSignature;
 import dev.lockstep.sql.catalog.OldPaths;
+import dev.lockstep.sql.catalog.SchemaObject;
+import dev.lockstep.sql.catalog.SearchPath;
+import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -21,10 +24,41 @@ import java.util.List;
  * needs shows only when all objects exist, so each routine begins with its whole path.
  */
 final class OldRoutines {
+  /** The SQLSTATEs of a statement that has to wait for the upgrade of all nodes. */
+  private static final List<String> NEEDS_NEWER_FORMAT = List.of("0AL01", "55000");
+
+  /** The routines that have got their whole path. */
   private final List<Routine> routines = new ArrayList<>();
 
-  /** Returns a CREATE FUNCTION or PROCEDURE with the whole path. */
-  String withWholePath(String create) throws SQLException {
+  /** Whether the cluster is known to accept every path. */
+  private boolean isUpgraded;
+
+  /** Takes a CREATE FUNCTION or PROCEDURE that has just run. */
+  void add(Words create, Connection connection) throws SQLException {
+    Routine routine = parse(create.sql());
+    RoutineView stored = isUpgraded ? null : viewOf(routine, connection);
+    if (stored != null && stored.hasOldPath()) {
+      // The leader has an earlier release, so the upgrade will migrate the routine.
+      return;
+    }
+    List<String> path = OldPaths.whole(routine);
+    try {
+      setPath(routine, path, connection);
+      routines.add(routine);
+      isUpgraded |= SearchPath.isRelative(path);
+    } catch (SQLException e) {
+      if (stored == null || !NEEDS_NEWER_FORMAT.contains(String.valueOf(e.getSQLState()))) {
+        throw e;
+      }
+      // Store it as an earlier release does, which leaves the rest to the upgrade.
+      OwnDumpImport.execute(
+          connection,
+          "DROP VIEW %s; %s"
+              .formatted(SqlNames.quoted(stored.name()), stored.withOldPath(true).sql()));
+    }
+  }
+
+  private static Routine parse(String create) throws SQLException {
     Words words = new Words(create, ClientTokens.of(create));
     Words.Range name = new Words.Range(2, words.afterName(2));
     String stored =
@@ -32,11 +66,29 @@ final class OldRoutines {
             ? words.unquoted(2)
             : new QualifiedName(words.unquoted(2), words.unquoted(4)).stored();
     try {
-      routines.add(RoutineParser.routine(words.replace(name, SqlNames.quoted(stored))));
+      return RoutineParser.routine(words.replace(name, SqlNames.quoted(stored)));
     } catch (StatementException e) {
       throw new SQLException(e.getMessage(), e);
     }
-    return words.text(0, words.size()) + RoutineText.searchPath(OldPaths.whole(routines.getLast()));
+  }
+
+  /** Returns the view of the youngest routine of a name. */
+  private static RoutineView viewOf(Routine routine, Connection connection) throws SQLException {
+    return RoutineView.of(
+        new SchemaReader()
+            .readFromNode(connection).objects(SchemaObject.Kind.ROUTINE).stream()
+                .filter(object -> SqlNames.same(object.name(), routine.name()))
+                .toList()
+                .getLast());
+  }
+
+  private static void setPath(Routine routine, List<String> path, Connection connection)
+      throws SQLException {
+    OwnDumpImport.execute(
+        connection,
+        "ALTER "
+            + RoutineSignature.of(routine)
+            + (path == null ? " RESET search_path" : RoutineText.searchPath(path)));
   }
 
   void shortenPaths(Connection connection) throws SQLException {
@@ -47,11 +99,7 @@ final class OldRoutines {
     for (Routine routine : routines) {
       List<String> path = paths.of(routine);
       if (!OldPaths.whole(routine).equals(path)) {
-        OwnDumpImport.execute(
-            connection,
-            "ALTER "
-                + RoutineSignature.of(routine)
-                + (path == null ? " RESET search_path" : RoutineText.searchPath(path)));
+        setPath(routine, path, connection);
       }
     }
   }

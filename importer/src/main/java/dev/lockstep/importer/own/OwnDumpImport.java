@@ -116,6 +116,11 @@ public final class OwnDumpImport implements Import {
         Words meant = frame.isStandardMode() ? meant(words, dump.audience(), connection) : words;
         execute(connection, meant.sql());
         created.note(meant);
+        if (frame.format() == 1
+            && meant.are(0, "CREATE")
+            && meant.isOneOf(1, "FUNCTION", "PROCEDURE")) {
+          oldRoutines.add(meant, connection);
+        }
       }
       advance.run();
     }
@@ -151,8 +156,6 @@ public final class OwnDumpImport implements Import {
               .formatted(SchemaNameView.NAME, Words.string(sql.unquoted(5))));
     } else if (frame.format() > 1) {
       return sql;
-    } else if (sql.are(0, "CREATE") && sql.isOneOf(1, "FUNCTION", "PROCEDURE")) {
-      return Words.of(oldRoutines.withWholePath(sql.sql()));
     }
     String keyed = ImpliedKey.declare(sql.sql());
     if (audience == Audience.LOCKSTEP_WITHOUT_DIALECT) {

@@ -49,6 +49,7 @@ public final class Catalog {
   private final Map<String, CatalogTable> tables = new HashMap<>();
   private final TableIndexes indexes = new TableIndexes(this);
   private final TableSamples samples;
+  private final Map<List<Object>, Boolean> suitableForms = new HashMap<>();
 
   /** Those of the session, except {@link #under} another path. */
   private ClientOptions options;
@@ -70,6 +71,7 @@ public final class Catalog {
   /** Takes note of new objects and written texts. No object may have been altered or dropped. */
   public void refresh() throws SQLException {
     schema = standard ? source.read() : null;
+    suitableForms.clear();
   }
 
   public Schema schema() throws SQLException {
@@ -112,6 +114,23 @@ public final class Catalog {
     } finally {
       options = before;
     }
+  }
+
+  /** Compares a stored form with what a search path would make of its text. */
+  public interface Comparison {
+    boolean suits() throws StatementException, SQLException;
+  }
+
+  /** Returns the result of a comparison, which runs once for each stored form and path. */
+  public boolean suits(Object form, Namespace user, Comparison comparison)
+      throws StatementException, SQLException {
+    List<Object> key = List.of(form, user.options());
+    Boolean known = suitableForms.get(key);
+    if (known == null) {
+      known = comparison.suits();
+      suitableForms.put(key, known);
+    }
+    return known;
   }
 
   /** See {@link Schema#name}. */

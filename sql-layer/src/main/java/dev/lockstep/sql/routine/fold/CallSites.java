@@ -53,7 +53,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
   final List<Site> sites = new ArrayList<>();
   final List<QueryTree.CommonTable> commonTables = new ArrayList<>();
 
-  /** The entries of FROM that have a name. Views may have further calls. */
+  /** The entries of FROM that name no common table. Views may have further calls. */
   final List<QueryTree.Join> namedSources = new ArrayList<>();
 
   /** Whether an alias takes the place of TRUE or FALSE, as it can in SQLite. */
@@ -61,6 +61,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
 
   private final String sql;
   private final Routines routines;
+  private final List<String> commonTablesInScope = new ArrayList<>();
   private StatementTree statement;
   private QueryTree.Select select;
   private QueryTree.Join rows;
@@ -106,7 +107,11 @@ final class CallSites extends TreeWalker<RuntimeException> {
   @Override
   protected void commonTable(QueryTree.CommonTable table) {
     commonTables.add(table);
+    if (table.recursive()) {
+      commonTablesInScope.add(SqlNames.lower(table.name()));
+    }
     super.commonTable(table);
+    commonTablesInScope.add(SqlNames.lower(table.name()));
   }
 
   @Override
@@ -118,6 +123,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
     QueryTree.Select outerSelect = select;
     QueryTree.Join around = rows;
     QueryTree.Join further = outerRows;
+    int outerTables = commonTablesInScope.size();
     query.with().forEach(this::commonTable);
     outerRows = around;
     for (QueryTree.Select each : query.selects()) {
@@ -132,6 +138,7 @@ final class CallSites extends TreeWalker<RuntimeException> {
     query.orderBy().forEach(this::expression);
     rows = null;
     query.limits().forEach(this::expression);
+    commonTablesInScope.subList(outerTables, commonTablesInScope.size()).clear();
     select = outerSelect;
     rows = around;
     outerRows = further;
@@ -171,7 +178,9 @@ final class CallSites extends TreeWalker<RuntimeException> {
         add(named.name(), text.span(name, text.words().close(open)), named.arguments(), join);
       }
     }
-    if (join.source() instanceof QueryTree.Named) {
+    if (join.source() instanceof QueryTree.Named named
+        && (named.schema() != null
+            || !commonTablesInScope.contains(SqlNames.lower(named.name())))) {
       namedSources.add(join);
     }
     rows = inner;

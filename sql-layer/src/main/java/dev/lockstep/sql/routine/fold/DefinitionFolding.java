@@ -149,7 +149,11 @@ public final class DefinitionFolding {
     Map<String, SqlType> columns = columnTypes();
     List<Site> found = new ArrayList<>();
     for (Site site : sites) {
-      if ((site.place() == Place.DEFAULT) == defaults && !suits(site, columns)) {
+      if ((site.place() == Place.DEFAULT) == defaults
+          && !catalog.suits(
+              List.of(statement.sql(), site.expression().span()),
+              catalog.namespace(),
+              () -> suits(site, columns))) {
         found.add(site);
       }
     }

@@ -7,7 +7,6 @@ import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
-import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -60,9 +59,6 @@ record InlinedView(
     ReadSet reads = new ReadSet(catalog);
     reads.add(MentionBinder.of(query, catalog));
     reads.refuseHiding(commonTables);
-    if (commonTables.stream().anyMatch(each -> SqlNames.same(each.name(), name))) {
-      throw Refusal.unsupported("WITH " + name + " has the name of a view; rename it");
-    }
     String columns =
         catalog.columnsOf(name).stream()
             .map(column -> SqlNames.quoted(column.name()))

@@ -70,7 +70,10 @@ public record PathRestrictions(Catalog catalog, Translator translator) {
     if (trigger.kind() == Kind.TRIGGER && !forms.suits(trigger, catalog.namespace())) {
       throw StoredForms.refusal(trigger.stored().label(), table);
     } else if (trigger.name().startsWith(InternalTables.DERIVED_PREFIX)
-        && !DerivedTriggers.suitsSession(trigger, new TriggerFolding(catalog, translator))) {
+        && !catalog.suits(
+            trigger.id(),
+            catalog.namespace(),
+            () -> DerivedTriggers.suitsSession(trigger, new TriggerFolding(catalog, translator)))) {
       throw StoredForms.refusal("a BEFORE trigger that this change of " + table + " fires", table);
     }
   }

@@ -14,10 +14,8 @@ import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -36,7 +34,6 @@ final class StoredForms {
 
   final Catalog catalog;
   final Translator translator;
-  private final Map<List<Object>, Boolean> known = new HashMap<>();
   private final Set<List<Object>> underWay = new HashSet<>();
 
   StoredForms(Catalog catalog, Translator translator) {
@@ -66,18 +63,16 @@ final class StoredForms {
 
   boolean suits(SchemaObject object, Namespace user) throws StatementException, SQLException {
     List<Object> key = List.of(object.id(), user.options());
-    if (!known.containsKey(key)) {
-      if (!underWay.add(key)) {
-        // The view's text names a common table like the view, or the view reads itself.
-        return true;
-      }
-      try {
-        known.put(key, object.parsedWritten() == null || compare(object, user));
-      } finally {
-        underWay.remove(key);
-      }
+    if (!underWay.add(key)) {
+      // On this path, a function of the view reads the view itself.
+      return false;
     }
-    return known.get(key);
+    try {
+      return object.parsedWritten() == null
+          || catalog.suits(object.id(), user, () -> compare(object, user));
+    } finally {
+      underWay.remove(key);
+    }
   }
 
   private boolean compare(SchemaObject object, Namespace user)

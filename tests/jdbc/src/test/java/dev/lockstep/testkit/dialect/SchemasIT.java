@@ -168,6 +168,26 @@ final class SchemasIT {
   }
 
   @Test
+  void triggerWithBeginAndEndRefusesAPathThatItCannotFollow() throws SQLException {
+    try (Connection connection = open(PATIENCE)) {
+      run(
+          connection,
+          """
+          CREATE FUNCTION named() RETURNS text LANGUAGE sql AS 'SELECT name FROM item';
+          CREATE TABLE source (n int);
+          CREATE TABLE copy (name text);
+          CREATE TRIGGER copying AFTER INSERT ON source BEGIN INSERT INTO copy VALUES (named()); END;
+          INSERT INTO source VALUES (1)
+          """);
+      run(connection, "SET search_path = north, public");
+
+      assertThat(fails("0AL01", connection, "INSERT INTO source VALUES (2)")).contains("copying");
+      run(connection, "DELETE FROM source");
+      assertThat(query(connection, "TABLE copy")).containsExactly("public");
+    }
+  }
+
+  @Test
   void errorsHaveTheUsersNames() throws SQLException {
     try (Connection connection = open(PATIENCE)) {
       assertThat(fails("23505", connection, "INSERT INTO north.item VALUES (1, 'again')"))
