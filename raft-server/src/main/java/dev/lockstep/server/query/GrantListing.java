@@ -2,8 +2,8 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.access.AccessRow;
+import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Securable;
-import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,12 +16,14 @@ final class GrantListing {
 
   private GrantListing() {}
 
-  /** Leaves out the rights of the built-in owner, which is no role. */
+  /** Of the built-in owner, which is no role, it lists only the marks on routines and triggers. */
   static List<Line> of(AccessList access) {
     Map<List<String>, Integer> rights = new LinkedHashMap<>();
     for (AccessRow row : access.rows()) {
       if (row.rights() != 0 && !row.kind().equals(AccessRow.USER) && !row.grantee().isEmpty()) {
         rights.merge(List.of(row.grantee(), objectOf(row)), row.rights(), (a, b) -> a | b);
+      } else if (isMarkOfCode(row)) {
+        rights.put(List.of("pg_database_owner", objectOf(row)), Privilege.ALL_RIGHTS.bit());
       }
     }
     return rights.entrySet().stream()
@@ -29,11 +31,16 @@ final class GrantListing {
         .toList();
   }
 
+  private static boolean isMarkOfCode(AccessRow row) {
+    return Privilege.ALL_RIGHTS.in(row.rights())
+        && Securable.kindOf(row.object()) != Securable.Kind.TABLE;
+  }
+
   private static String objectOf(AccessRow row) {
     String schema = row.object().isEmpty() ? "" : " IN SCHEMA " + row.object();
     return switch (row.kind()) {
-      case AccessRow.ON_OBJECT -> nameOf(row.object());
-      case AccessRow.LOST -> "LOST IN UPGRADE: " + nameOf(row.object());
+      case AccessRow.ON_OBJECT -> Securable.inGrants(row.object());
+      case AccessRow.LOST -> "LOST IN UPGRADE: " + Securable.inGrants(row.object());
       case AccessRow.ON_ALL, AccessRow.ON_ALL_IN_SCHEMA -> "ALL TABLES" + schema;
       default -> {
         String[] parts =
@@ -43,15 +50,6 @@ final class GrantListing {
             + schema
             + (parts.length > 1 ? " FOR ROLE " + parts[1] : "");
       }
-    };
-  }
-
-  private static String nameOf(String id) {
-    Securable.Kind kind = Securable.kindOf(id);
-    return switch (kind) {
-      case DATABASE -> "DATABASE";
-      case TABLE -> QualifiedName.inGrants(id);
-      default -> kind + " " + QualifiedName.inMessage(Securable.nameOf(id));
     };
   }
 }

@@ -11,6 +11,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.state.TransactionView;
+import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.access.AccessRow;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.feed.Feed;
@@ -83,7 +84,7 @@ public final class SystemTables implements SystemContent {
       case STATEMENTS -> statistics.read(rows);
       case SLOW_STATEMENTS -> slowStatements(rows);
       case USERS -> users(rows);
-      case GRANTS -> grants(rows);
+      case GRANTS -> grants(connection, rows);
       case FEEDS -> feeds(connection, rows);
       case INDEX_BUILDS -> indexBuilds(rows);
     }
@@ -300,8 +301,8 @@ public final class SystemTables implements SystemContent {
     }
   }
 
-  private void grants(Rows rows) throws SQLException {
-    for (GrantListing.Line line : GrantListing.of(database.replica().users().access())) {
+  private static void grants(Connection connection, Rows rows) throws SQLException {
+    for (GrantListing.Line line : GrantListing.of(AccessList.read(connection))) {
       rows.add(line.grantee(), line.object(), Privilege.describe(line.rights()));
     }
   }

@@ -54,6 +54,11 @@ final class Grants {
             "nothing is granted: this database keeps no rights on " + name.name());
         continue;
       }
+      if (!command.grants() && isOnlyLost(command.subject(), name.name())) {
+        required.add(RequiredRights.CREATE);
+        shares.add(Share.of(AccessRow.LOST, SqlNames.lower(name.name()), -1));
+        continue;
+      }
       Securable object = securables.named(command.subject(), name);
       if (object == null) {
         onCounter(name.name(), command.grants());
@@ -65,6 +70,9 @@ final class Grants {
       // A REVOKE also takes what ALL TABLES has given on a feed.
       shares.add(
           Share.on(object.id(), rights | object.kind().shareOf(command.grants() ? 0 : rights)));
+      if (!command.grants()) {
+        shares.add(Share.of(AccessRow.LOST, object.id(), rights));
+      }
     }
     boolean isOnContainer =
         command.subject() == Subject.SCHEMA || command.subject() == Subject.DATABASE;
@@ -81,6 +89,15 @@ final class Grants {
     }
     String subject = command.subject() == Subject.TABLE ? "" : command.subject() + " ";
     return statement(command.grants(), all, subject + String.join(", ", names), command.grantees());
+  }
+
+  /** Whether no table has a name, but the upgrade has ended a right on it. REVOKE forgets that. */
+  private boolean isOnlyLost(Subject subject, String name) throws SQLException {
+    return subject == Subject.TABLE
+        && catalog.schema().relation(name) == null
+        && AccessRow.readAll(catalog.connection()).stream()
+            .anyMatch(
+                row -> row.kind().equals(AccessRow.LOST) && SqlNames.same(row.object(), name));
   }
 
   /** A serial key needs only INSERT, so a grant on its counter changes nothing. */

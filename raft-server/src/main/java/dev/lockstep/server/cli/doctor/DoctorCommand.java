@@ -94,6 +94,9 @@ public final class DoctorCommand implements Callable<Integer> {
   /** The statements that would convert the database's old columns. */
   private final Set<String> conversions = new LinkedHashSet<>();
 
+  /** The lines of {@link Diagnosis#ENDED_RIGHTS}. */
+  private final Set<String> endedRights = new LinkedHashSet<>();
+
   @Override
   public Integer call() {
     Range.checkTimeout(spec.commandLine(), timeoutMillis);
@@ -175,6 +178,10 @@ public final class DoctorCommand implements Callable<Integer> {
       findings.warning(
           "column", "an old column keeps its old meaning until you convert it", conversion);
     }
+    for (String line : endedRights) {
+      int tab = line.indexOf('\t');
+      findings.warning("rights", line.substring(0, tab), line.substring(tab + 1));
+    }
   }
 
   private void examinePorts(Findings findings, Set<String> silent) {
@@ -189,6 +196,10 @@ public final class DoctorCommand implements Callable<Integer> {
     ports.betweenNodes();
   }
 
+  private static List<String> linesOf(Map<String, StringBuilder> files, String name) {
+    return files.getOrDefault(name, new StringBuilder()).toString().lines().toList();
+  }
+
   /** Checks the names in a node's certificate, and asks whom it reaches. False if that fails. */
   private boolean examineNode(
       Topology.Member member, Findings findings, CertificateCheck certificates) {
@@ -199,11 +210,8 @@ public final class DoctorCommand implements Callable<Integer> {
           .ifPresent(shown -> certificates.shown(member.nodeId(), member.host(), shown));
       members = client.ask(AdminResponse.Members.class, new AdminRequest.GetMembers()).members();
       Map<String, StringBuilder> files = Diagnosis.ask(client);
-      files
-          .getOrDefault(Diagnosis.OLD_COLUMNS, new StringBuilder())
-          .toString()
-          .lines()
-          .forEach(conversions::add);
+      conversions.addAll(linesOf(files, Diagnosis.OLD_COLUMNS));
+      endedRights.addAll(linesOf(files, Diagnosis.ENDED_RIGHTS));
       StringBuilder reached = files.get(Diagnosis.REACH);
       if (reached != null) {
         reach.put(member.nodeId(), reached.toString());

@@ -9,11 +9,13 @@ import dev.lockstep.server.metrics.MetricsCollector;
 import dev.lockstep.server.metrics.RecentOutput;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.sql.file.EndedRights;
 import dev.lockstep.sql.file.OldColumns;
 import dev.lockstep.sql.runtime.connection.SqliteReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +40,16 @@ public final class Diagnosis {
 
   /** The name of the diagnostic file that has a line for each of the {@link OldColumns}. */
   public static final String OLD_COLUMNS = "old-columns.txt";
+
+  /**
+   * The name of the diagnostic file that has a line for each of the {@link EndedRights}: its cause,
+   * a tab, and the advice.
+   */
+  public static final String ENDED_RIGHTS = "ended-rights.txt";
+
+  private interface Examination {
+    List<String> lines(Connection connection) throws SQLException;
+  }
 
   private Diagnosis() {}
 
@@ -93,7 +105,8 @@ public final class Diagnosis {
     // Secrets are masked by their toString().
     files.put("settings.txt", config.toString().replace(", ", ",\n  ") + "\n");
     files.put(REACH, PeerPorts.report(others));
-    files.put(OLD_COLUMNS, oldColumns(replica));
+    files.put(OLD_COLUMNS, examine(replica, OldColumns::conversions));
+    files.put(ENDED_RIGHTS, examine(replica, Diagnosis::endedRights));
     files.put("threads.txt", threads());
     files.put("jvm.txt", machine());
     if (measurements instanceof MetricsCollector metrics) {
@@ -103,12 +116,22 @@ public final class Diagnosis {
     return files;
   }
 
-  private static String oldColumns(Replica replica) {
+  private static List<String> endedRights(Connection connection) throws SQLException {
+    return EndedRights.in(connection).stream()
+        .map(note -> oneLine(note.cause()) + "\t" + oneLine(note.advice()))
+        .toList();
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("\\p{Cntrl}", " ");
+  }
+
+  private static String examine(Replica replica, Examination examination) {
     try (SqliteReader reader = SqliteReader.open(replica.currentFile())) {
-      return String.join("\n", OldColumns.conversions(reader.connection()));
+      return String.join("\n", examination.lines(reader.connection()));
     } catch (SQLException | RuntimeException e) {
       // A damaged state must not cost the other files.
-      LoggerFactory.getLogger(Diagnosis.class).warn("the columns cannot be examined", e);
+      LoggerFactory.getLogger(Diagnosis.class).warn("the schema cannot be examined", e);
       return "";
     }
   }

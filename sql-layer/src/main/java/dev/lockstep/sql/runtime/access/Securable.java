@@ -153,6 +153,16 @@ public record Securable(String id, Kind kind, boolean isTemporary) {
     return id.equals(PUBLIC_SCHEMA) ? QualifiedName.PUBLIC : id.substring(prefixOf(id).length());
   }
 
+  /** Returns an object's name in {@code lockstep.grants}. */
+  public static String inGrants(String id) {
+    Kind kind = kindOf(id);
+    return switch (kind) {
+      case DATABASE -> "DATABASE";
+      case TABLE -> QualifiedName.inGrants(id);
+      default -> kind + " " + QualifiedName.inMessage(nameOf(id));
+    };
+  }
+
   /** Returns what errors call an object, such as {@code schema billing}. */
   public static String describe(String id) {
     return id.equals(DATABASE)

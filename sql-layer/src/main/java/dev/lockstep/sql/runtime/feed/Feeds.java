@@ -37,7 +37,12 @@ public final class Feeds {
 
   /** Returns the names of the existing tables that a feed covers, as a JSON array. */
   public static String tablesAsJson(Connection connection, Feed feed) throws SQLException {
-    return RowJson.array(ordinaryTables(connection).stream().filter(feed::covers).toList());
+    return RowJson.array(tablesOf(connection, feed));
+  }
+
+  /** Returns the names of the existing tables that a feed covers. */
+  public static List<String> tablesOf(Connection connection, Feed feed) throws SQLException {
+    return ordinaryTables(connection).stream().filter(feed::covers).toList();
   }
 
   /**
