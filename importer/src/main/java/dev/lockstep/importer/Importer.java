@@ -96,7 +96,7 @@ public final class Importer implements AutoCloseable {
         throw new WrongOptionsException(
             file + " is a script of 'lockstep dump', which is imported as a whole and as it is");
       }
-      return new OwnDumpImport(file);
+      return new OwnDumpImport(file, request.options());
     }
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     boolean isCsv = table != null || name.endsWith(".csv") || name.endsWith(".tsv");

@@ -2,6 +2,7 @@ package dev.lockstep.cli.dump;
 
 import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.dumpformat.Audience;
+import dev.lockstep.importer.dumpformat.DumpFrame;
 import dev.lockstep.importer.dumpformat.DumpWriter;
 import dev.lockstep.importer.dumpformat.GuardSettings;
 import dev.lockstep.importer.shared.Counter;
@@ -24,26 +25,28 @@ final class DatabaseDump {
   private final DumpedSchema schema;
   private final DumpWriter out;
   private final TableRows rows;
+  private final RightsFlags flags;
 
-  private DatabaseDump(Snapshot snapshot, Writer writer, Progress progress)
+  private DatabaseDump(Snapshot snapshot, RightsFlags flags, Writer writer, Progress progress)
       throws IOException, SQLException {
     this.snapshot = snapshot;
     this.schema = new DumpedSchema(snapshot, report);
     this.out =
         new DumpWriter(
             writer,
-            snapshot.isStandardMode(),
+            DumpFrame.newest(snapshot.isStandardMode(), snapshot.hasRights()),
             new QualifiedText(schema.schemas()),
             snapshot.isStandardMode()
                 ? new QuotedReferences(schema)::in
                 : UnaryOperator.identity());
     this.rows = new TableRows(snapshot, out, report, progress);
+    this.flags = flags;
   }
 
   /** Writes a dump, and returns the report for the user. */
-  static String write(Snapshot snapshot, Writer writer, Progress progress)
+  static String write(Snapshot snapshot, RightsFlags flags, Writer writer, Progress progress)
       throws IOException, SQLException {
-    DatabaseDump dump = new DatabaseDump(snapshot, writer, progress);
+    DatabaseDump dump = new DatabaseDump(snapshot, flags, writer, progress);
     if (snapshot.isStandardMode()) {
       dump.writeStandardMode();
     } else {
@@ -83,6 +86,7 @@ final class DatabaseDump {
     }
     Comments.write(snapshot, schema, views, out);
     Triggers.write(schema, views, out, report);
+    rights().write(OwnedObject.allOf(schema, views::audienceOf), sequences);
     out.gap();
     out.statement(Audience.POSTGRESQL, "COMMIT");
   }
@@ -97,9 +101,8 @@ final class DatabaseDump {
     }
     writeVirtualTables(Audience.BOTH);
     out.gap();
-    for (Counter counter : Sequences.counters(snapshot)) {
-      for (String sql :
-          schema.relation(counter.table()) == null ? List.<String>of() : counter.statements()) {
+    for (Counter counter : Sequences.counters(snapshot, schema)) {
+      for (String sql : counter.statements()) {
         out.statement(Audience.BOTH, sql);
       }
     }
@@ -108,6 +111,11 @@ final class DatabaseDump {
     writeStored(schema.all(Kind.VIEW));
     writeRebuilds(Audience.BOTH);
     writeStored(schema.inOrderOfCreation(Kind.TRIGGER));
+    rights().write(OwnedObject.allOf(schema, _ -> Audience.BOTH), null);
+  }
+
+  private DumpedRights rights() throws SQLException {
+    return new DumpedRights(snapshot.readRights(), flags, schema, out, report);
   }
 
   private void writeStored(List<DumpedObject> objects) throws IOException {
@@ -143,9 +151,6 @@ final class DatabaseDump {
       if (!number.equals("0")) {
         out.statement(audience, "PRAGMA " + pragma + " = " + number);
       }
-    }
-    if (!snapshot.texts("SELECT 1 FROM lockstep.users LIMIT 1").isEmpty()) {
-      report.leftOut("users and their rights");
     }
   }
 }

@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
       "Writes a database as an SQL script, from one snapshot, while clients continue to write."
           + " 'lockstep import' loads the script, and for PostgreSQL's kind so does psql.",
       "",
-      "FILE appears only when it is complete. Users, their rights and the changes in feeds are not"
-          + " dumped."
+      "FILE appears only when it is complete. It has roles, owners and rights, but no passwords,"
+          + " and not the changes in feeds."
     },
     footer = {
       "",
@@ -76,6 +76,8 @@ public final class DumpCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The file to create, or - for the standard output.")
   private String file;
+
+  @Mixin private RightsFlags rights;
 
   @Mixin private DatabaseFlag database;
 
@@ -129,7 +131,7 @@ public final class DumpCommand implements Callable<Integer> {
     Writer out =
         new BufferedWriter(new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), UTF_8));
     try (Snapshot snapshot = snapshot()) {
-      return DatabaseDump.write(snapshot, out, progress);
+      return DatabaseDump.write(snapshot, rights, out, progress);
     }
   }
 
@@ -167,7 +169,7 @@ public final class DumpCommand implements Callable<Integer> {
     for (int attempt = 1; ; attempt++) {
       try (Snapshot snapshot = snapshot();
           Writer out = Files.newBufferedWriter(partial)) {
-        return DatabaseDump.write(snapshot, out, progress);
+        return DatabaseDump.write(snapshot, rights, out, progress);
       } catch (SQLException e) {
         if (!has(e, SqlState.SERIALIZATION_FAILURE) || attempt == ATTEMPTS_MAX) {
           throw e;
@@ -181,7 +183,8 @@ public final class DumpCommand implements Callable<Integer> {
     if (has(failure, SqlState.INSUFFICIENT_PRIVILEGE)) {
       return "\n"
           + "A dump needs the right to read every table and sequence: GRANT SELECT ON ALL"
-          + " TABLES.";
+          + " TABLES covers public. Each other schema needs USAGE, and SELECT on its tables and"
+          + " sequences.";
     } else if (has(failure, SqlState.TRANSACTION_TIMEOUT)) {
       return "\nA dump is one transaction. Raise transaction-total-millis-max of the nodes.";
     }

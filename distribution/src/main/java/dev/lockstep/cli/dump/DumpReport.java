@@ -9,6 +9,7 @@ final class DumpReport {
   private final Set<String> leftOut = new TreeSet<>();
   private final Set<String> onlyLockstep = new TreeSet<>();
   private final Set<String> changed = new TreeSet<>();
+  private final Set<String> changedInEveryCopy = new TreeSet<>();
   private final Set<String> refused = new TreeSet<>();
   private long tables;
   private long rows;
@@ -33,6 +34,11 @@ final class DumpReport {
     changed.add(what);
   }
 
+  /** Notes what behaves differently also in Lockstep. */
+  void changedInEveryCopy(String what) {
+    changedInEveryCopy.add(what);
+  }
+
   /** Notes what makes {@code psql} fail, because there is no way around it without losing data. */
   void refused(String what) {
     refused.add(what);
@@ -45,7 +51,8 @@ final class DumpReport {
             + Counts.of(rows, "row")
             + (tables == 1 ? " was" : " were")
             + " dumped"
-            + section("Left out", leftOut);
+            + section("Left out", leftOut)
+            + section("Changed in every copy", changedInEveryCopy);
     return isStandardMode
         ? summary
             + section("Only Lockstep loads", onlyLockstep)

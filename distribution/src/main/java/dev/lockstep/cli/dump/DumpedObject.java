@@ -32,6 +32,11 @@ record DumpedObject(SchemaObject model, MaterializedView materialized) {
     return model.stored().name();
   }
 
+  /** Returns the id by which the object has an owner and rights. */
+  String id() {
+    return SqlNames.lower(name());
+  }
+
   /** Returns the table of an index or trigger. */
   String table() {
     return model.stored().table();

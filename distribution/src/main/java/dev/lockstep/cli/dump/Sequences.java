@@ -6,13 +6,16 @@ import dev.lockstep.importer.shared.Counter;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.SequenceLimits;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.Constraint;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.SqlToken;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -97,6 +100,7 @@ final class Sequences {
   private final DumpWriter out;
   private final Map<String, Sequence> sequences = new TreeMap<>(SqlNames.ORDER);
   private final Map<Owner, Sequence> owned = new HashMap<>();
+  private final Map<String, Set<String>> drawnByDefaults = new TreeMap<>(SqlNames.ORDER);
 
   /** The names of the sequences that exist at this point of the script. */
   private final Set<String> existing = new TreeSet<>(SqlNames.ORDER);
@@ -108,12 +112,20 @@ final class Sequences {
   }
 
   /** Returns the AUTOINCREMENT counters, in either SQL mode. */
-  static List<Counter> counters(Snapshot snapshot) throws SQLException {
-    return snapshot.texts("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'").isEmpty()
-        ? List.of()
-        : snapshot.list(
-            "SELECT name, CAST(seq AS BIGINT) FROM sqlite_sequence ORDER BY name",
-            row -> new Counter(row.getString(1), row.getLong(2)));
+  static List<Counter> counters(Snapshot snapshot, DumpedSchema schema) throws SQLException {
+    List<Counter> counters = new ArrayList<>();
+    for (DumpedObject table : schema.all(SchemaObject.Kind.TABLE)) {
+      Words words = Words.of(table.stored());
+      if (words.contains(new Words.Range(0, words.size()), "AUTOINCREMENT")) {
+        // Whoever may read a table may read its counter, but not all counters at once.
+        counters.addAll(
+            snapshot.list(
+                "SELECT CAST(seq AS BIGINT) FROM sqlite_sequence WHERE name = "
+                    + Words.string(table.name()),
+                row -> new Counter(table.name(), row.getLong(1))));
+      }
+    }
+    return counters;
   }
 
   /** Returns the column's clause GENERATED AS IDENTITY, or null. */
@@ -169,7 +181,7 @@ final class Sequences {
                     new Owner(SqlNames.lower(schema.stored(row.getString(2))), row.getInt(3))))
         .forEach(entry -> owners.put(entry.getKey(), entry.getValue()));
     Map<String, Long> counters = new TreeMap<>(SqlNames.ORDER);
-    counters(snapshot).forEach(counter -> counters.put(counter.table(), counter.last()));
+    counters(snapshot, schema).forEach(counter -> counters.put(counter.table(), counter.last()));
     Map<String, DumpedTable> byName = new TreeMap<>(SqlNames.ORDER);
     tables.forEach(table -> byName.put(table.name(), table));
     for (Map.Entry<String, Long> each :
@@ -202,6 +214,46 @@ final class Sequences {
         owned.put(owner, sequence);
       }
     }
+    for (DumpedObject each : schema.all(SchemaObject.Kind.SEQUENCE)) {
+      if (!sequences.containsKey(each.name())) {
+        throw new SQLException(
+            "permission denied for sequence " + QualifiedName.inMessage(each.name()),
+            SqlState.INSUFFICIENT_PRIVILEGE.code());
+      }
+    }
+    tables.forEach(this::noteDefaults);
+  }
+
+  private void noteDefaults(DumpedTable table) {
+    Set<String> used = new TreeSet<>(SqlNames.ORDER);
+    for (DumpedTable.Column column : table.columns()) {
+      Sequence sequence = ownedBy(table, column);
+      if (sequence != null && sequence.isSerial()) {
+        used.add(sequence.name());
+      }
+    }
+    Words words = Words.of(schema.relation(table.name()).stored());
+    for (int i = 0; i + 2 < words.size(); i++) {
+      Sequence sequence =
+          words.are(i, "nextval") && words.is(i + 2, SqlToken.Type.STRING)
+              ? sequences.get(NextValueFunction.sequence(words.unquoted(i + 2)))
+              : null;
+      if (sequence != null && sequence.identity() == null) {
+        used.add(sequence.name());
+      }
+    }
+    drawnByDefaults.put(table.name(), used);
+  }
+
+  /** Returns, by table, the sequences from which its defaults draw. Identities are none of them. */
+  Map<String, Set<String>> drawnByDefaults() {
+    return drawnByDefaults;
+  }
+
+  /** Whether a name is that of a sequence which a column owns. */
+  boolean hasColumn(String name) {
+    return owned.entrySet().stream()
+        .anyMatch(each -> each.getKey() != null && SqlNames.same(each.getValue().name(), name));
   }
 
   private Sequence readTable(DumpedObject table, long start, Constraint.Identity identity)

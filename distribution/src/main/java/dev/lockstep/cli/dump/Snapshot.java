@@ -1,5 +1,6 @@
 package dev.lockstep.cli.dump;
 
+import dev.lockstep.importer.shared.ListedRights;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
@@ -25,8 +26,10 @@ final class Snapshot implements AutoCloseable {
 
   private final Connection connection;
   private final boolean isStandardMode;
+  private final boolean hasRights;
 
-  private Snapshot(Connection connection, boolean isStandardMode) {
+  private Snapshot(Connection connection, boolean isStandardMode, boolean hasRights) {
+    this.hasRights = hasRights;
     this.connection = connection;
     this.isStandardMode = isStandardMode;
   }
@@ -48,8 +51,9 @@ final class Snapshot implements AutoCloseable {
         // The dump names the tables of public without their schema.
         connection.setSchema("public");
       }
+      boolean hasRights = ListedRights.of(connection).hasOwners();
       connection.setAutoCommit(false);
-      return new Snapshot(connection, isStandardMode);
+      return new Snapshot(connection, isStandardMode, hasRights);
     } catch (SQLException e) {
       connection.close();
       throw e;
@@ -58,6 +62,16 @@ final class Snapshot implements AutoCloseable {
 
   boolean isStandardMode() {
     return isStandardMode;
+  }
+
+  /** Whether the database has recorded owners when the snapshot began. */
+  boolean hasRights() {
+    return hasRights;
+  }
+
+  /** Call this last: after a system table, a node reads queries by its present schema. */
+  ListedRights readRights() throws SQLException {
+    return ListedRights.of(connection);
   }
 
   /** Returns the connection, for those who describe queries on it. */

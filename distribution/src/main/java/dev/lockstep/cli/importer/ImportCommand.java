@@ -119,7 +119,8 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--accept-data-loss",
       description =
-          "Import the rest if some rows or values cannot be carried over. The report lists them.")
+          "Import the rest if some rows, values or restrictions cannot be carried over. The"
+              + " report lists them.")
   private boolean acceptDataLoss;
 
   @Mixin private NewNodeFlags node;

@@ -528,7 +528,7 @@ final class DumpRoundTripIT {
         assertThat(files).isEmpty();
       }
       execute(admin, "GRANT SELECT ON ALL TABLES TO reader");
-      assertThat(succeeded("dump", reader, file)).contains("users and their rights");
+      assertThat(succeeded("dump", reader, file)).contains("the passwords of the roles");
       assertThat(run("dump", reader, file).err()).contains("exists already");
     }
   }
@@ -592,7 +592,7 @@ final class DumpRoundTripIT {
           }
         };
     try (Snapshot snapshot = Snapshot.open(url, new Properties())) {
-      DatabaseDump.write(snapshot, out, (doing, how) -> {});
+      DatabaseDump.write(snapshot, new RightsFlags(), out, (doing, how) -> {});
     }
     return out.toString();
   }

@@ -62,18 +62,21 @@ class ImportedValuesIT {
   @ParameterizedTest
   @ValueSource(strings = {"shop-copy.sql", "shop-clean-inserts.sql"})
   void dumpOfPostgresqlKeepsItsMeaning(String name) throws Exception {
-    String report = succeeded(cluster.load(Path.of(getClass().getResource(name).toURI())));
+    Path dump = Path.of(getClass().getResource(name).toURI());
+    assertThat(cluster.load(dump).err()).contains("nothing was imported", "row security of bill");
+
+    String report = succeeded(cluster.load(dump, "--accept-data-loss"));
 
     assertRowsOfShop();
     assertRulesOfShop();
     assertThat(report)
         .contains("merged into one table: reading, visit")
         .contains(
-            "ROW LEVEL SECURITY",
             "1 view was created",
             isStandardMode() ? "1 routine was created" : "function one",
             "rule keep")
-        .doesNotContain("Lost", "numbering");
+        .containsPattern("Lost:\n  the row security of bill.*\nChanged:")
+        .doesNotContain("numbering");
     assertThat(report.contains("interval became TEXT")).isEqualTo(!isStandardMode());
     assertThat(report.contains("EXCLUDE")).isEqualTo(!isStandardMode());
     assertThat(report.contains("zip ~")).isEqualTo(!isStandardMode());

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 /** Collects the differences between a file and what the database has after its import. */
 public final class ImportReport {
   public static final String PRIVILEGES = "owners and privileges";
+  public static final String ROLES = "the passwords, attributes and memberships of roles";
   public static final String STATISTICS = "planner statistics";
 
   /** Maps the description of each change to the names of the affected tables and columns. */
@@ -61,6 +62,11 @@ public final class ImportReport {
     lost("the effect of " + Excerpt.of(statement.toString()));
   }
 
+  /** Notes a policy, or that a table needs one. An application may rely on it to hide rows. */
+  public void lostRowSecurity(Object table) {
+    lost("the row security of " + table + ", so whoever may read the table sees all rows");
+  }
+
   public void addAll(ImportReport other) {
     other.changes.forEach((how, subjects) -> subjects.forEach(subject -> changed(how, subject)));
     omissions.addAll(other.omissions);
@@ -68,7 +74,7 @@ public final class ImportReport {
     other.losses.forEach(losses::putIfAbsent);
   }
 
-  /** Notes a loss of rows or values. A loss that is noted again is listed once. */
+  /** Notes a loss of rows, values or restrictions. A loss that is noted again is listed once. */
   public void lost(String description) {
     losses.putIfAbsent(description, line == 0 ? "" : " (line " + line + ")");
   }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * The first line of a dump, which names its format and its database's kind, and its last line.
  *
- * @param format 1 up to 0.5.0. Format 2 has the database's settings, and implies no keys. Dumps of
- *     SQLite's kind have not changed, and so keep format 1
+ * @param format 1 up to 0.5.0. Format 2 has the database's settings, and implies no keys. It may
+ *     have owners and rights. A dump of SQLite's kind without those keeps format 1
  */
 public record DumpFrame(int format, boolean isStandardMode) {
   static final String LAST_LINE = "-- The dump is complete.";
@@ -21,8 +21,8 @@ public record DumpFrame(int format, boolean isStandardMode) {
   private static final int FORMAT = 2;
   private static final int LINE_BYTES_MAX = 100;
 
-  static DumpFrame newest(boolean isStandardMode) {
-    return new DumpFrame(isStandardMode ? FORMAT : 1, isStandardMode);
+  public static DumpFrame newest(boolean isStandardMode, boolean hasRights) {
+    return new DumpFrame(isStandardMode || hasRights ? FORMAT : 1, isStandardMode);
   }
 
   String firstLine() {
@@ -37,7 +37,8 @@ public record DumpFrame(int format, boolean isStandardMode) {
   /** Reads the first line. Throws if the dump has a later format. */
   public static DumpFrame of(Path file) throws IOException, ImportException {
     String line = head(file).lines().findFirst().orElse("");
-    return Stream.of(newest(true), newest(false), new DumpFrame(1, true))
+    return Stream.of(1, FORMAT)
+        .flatMap(format -> Stream.of(new DumpFrame(format, true), new DumpFrame(format, false)))
         .filter(frame -> frame.firstLine().equals(line))
         .findFirst()
         .orElseThrow(() ->

@@ -23,13 +23,13 @@ public final class DumpWriter {
    * @param references adapts each statement that PostgreSQL runs to the names which it has there
    */
   public DumpWriter(
-      Writer out, boolean isStandardMode, QualifiedText names, UnaryOperator<String> references)
+      Writer out, DumpFrame frame, QualifiedText names, UnaryOperator<String> references)
       throws IOException {
     this.names = names;
     this.references = references;
     this.out = out;
-    this.isStandardMode = isStandardMode;
-    line(DumpFrame.newest(isStandardMode).firstLine());
+    this.isStandardMode = frame.isStandardMode();
+    line(frame.firstLine());
     line("-- Load it with: lockstep import FILE HOST:PORT/DATABASE");
     if (isStandardMode) {
       line("--            or: psql -v ON_ERROR_STOP=1 -f FILE DATABASE");
@@ -48,8 +48,12 @@ public final class DumpWriter {
 
   /** Writes a statement that must keep its stored names, because a virtual table reads them. */
   public void storedStatement(Audience runners, String sql) throws IOException {
-    turnTo(runners);
-    line((isStandardMode ? PsqlText.of(sql) : sql) + ";");
+    if (isStandardMode) {
+      turnTo(runners);
+      line(PsqlText.of(sql) + ";");
+    } else if (runners != Audience.POSTGRESQL) {
+      line(sql + ";");
+    }
   }
 
   /** Writes an empty line, which separates objects. */

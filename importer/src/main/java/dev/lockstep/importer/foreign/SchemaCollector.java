@@ -103,6 +103,8 @@ final class SchemaCollector {
       schema.addView(newName(in), statement.toString(), session.schema(), replaces);
     } else if (in.skip("COLLATION")) {
       createCollation(newName(in), in.toString());
+    } else if (in.skip("POLICY") && in.skipPast("ON")) {
+      report.lostRowSecurity(session.qualified(in.name()));
     } else if (in.skipAny("ROLE", "USER")) {
       // Report the omission without quoting the statement, which may contain a password.
       report.notCopied(ImportReport.PRIVILEGES);
@@ -187,6 +189,9 @@ final class SchemaCollector {
     for (DumpTokens action : in.items()) {
       if (action.isAt("OWNER")) {
         report.notCopied(ImportReport.PRIVILEGES);
+        continue;
+      } else if (action.contains("ENABLE", "ROW", "LEVEL", "SECURITY")) {
+        report.lostRowSecurity(name);
         continue;
       }
       String description = "ALTER TABLE " + name + " " + action;

@@ -1,6 +1,7 @@
 package dev.lockstep.importer.own;
 
 import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.api.ImportOptions;
 import dev.lockstep.importer.api.Progress;
 import dev.lockstep.importer.core.Import;
 import dev.lockstep.importer.core.ImportReport;
@@ -8,12 +9,16 @@ import dev.lockstep.importer.dumpformat.Audience;
 import dev.lockstep.importer.dumpformat.DumpFrame;
 import dev.lockstep.importer.dumpformat.DumpScanner;
 import dev.lockstep.importer.dumpformat.GuardSettings;
+import dev.lockstep.importer.dumpformat.RightsStatement;
 import dev.lockstep.importer.meaning.MergedStars;
 import dev.lockstep.importer.meaning.SqliteMeaning;
 import dev.lockstep.importer.meaning.UtcKeys;
+import dev.lockstep.importer.rights.ImportedRights;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.importer.shared.Counts;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.sql.legacy.schema.SchemaNameView;
+import dev.lockstep.sql.runtime.stored.AccessTable;
 import dev.lockstep.sql.syntax.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,18 +40,21 @@ public final class OwnDumpImport implements Import {
           + " or NATURAL first, as in PostgreSQL";
 
   private final Path file;
+  private final ImportOptions options;
 
   private final CreatedObjects created = new CreatedObjects();
   private final OldRoutines oldRoutines = new OldRoutines();
   private final ImportReport report = new ImportReport();
   private DumpFrame frame;
+  private ImportedRights rights;
   private GuardSettings settings = GuardSettings.UPGRADED;
   private String path = "public";
   private long tables;
   private long rows;
 
-  public OwnDumpImport(Path file) {
+  public OwnDumpImport(Path file, ImportOptions options) {
     this.file = file;
+    this.options = options;
   }
 
   @Override
@@ -54,7 +63,8 @@ public final class OwnDumpImport implements Import {
     frame = DumpFrame.of(file);
     DumpFrame.requireComplete(file);
     requireMode(TargetSettings.of(connection).isStandardMode());
-    boolean wasEmpty = GuardSettings.isEmpty(connection);
+    TargetRights target = TargetRights.of(connection);
+    rights = new ImportedRights(target, TargetRights.objectsIn(connection), report);
     if (frame.isStandardMode()) {
       connection.setSchema("public");
     }
@@ -66,8 +76,9 @@ public final class OwnDumpImport implements Import {
         if (frame.isStandardMode()) {
           connection.setSchema("public");
           oldRoutines.shortenPaths(connection);
-          settings.giveTo(connection, wasEmpty, report);
+          settings.giveTo(connection, !target.hadTables(), report);
         }
+        applyRights(connection);
       } catch (SQLException e) {
         throw new ImportException(dump.place() + ": " + e.getMessage(), e);
       }
@@ -111,6 +122,8 @@ public final class OwnDumpImport implements Import {
         tables++;
       } else if (settings.after(words) != null) {
         settings = settings.after(words);
+      } else if (dump.audience() != Audience.POSTGRESQL && isLeftToTheEnd(words)) {
+        rights.add(RightsStatement.of(words));
       } else if (dump.audience() != Audience.POSTGRESQL && words.size() > 0) {
         usePathFor(words, connection);
         Words meant = frame.isStandardMode() ? meant(words, dump.audience(), connection) : words;
@@ -121,6 +134,7 @@ public final class OwnDumpImport implements Import {
             && meant.isOneOf(1, "FUNCTION", "PROCEDURE")) {
           oldRoutines.add(meant, connection);
         }
+        rights.noteDefinition(meant.sql());
       }
       advance.run();
     }
@@ -144,6 +158,32 @@ public final class OwnDumpImport implements Import {
     if (!wanted.equals(path)) {
       execute(connection, "SET search_path = " + wanted);
       path = wanted;
+    }
+  }
+
+  /** A routine is closed at once. All other rights come last, so that a failure leaves none. */
+  private static boolean isLeftToTheEnd(Words sql) {
+    RightsStatement statement = RightsStatement.of(sql);
+    return statement != null
+        && !(sql.are(0, "REVOKE")
+            && statement.isOnRoutine()
+            && statement.roles().equals(List.of(AccessTable.EVERYBODY)));
+  }
+
+  private void applyRights(Connection connection) throws SQLException, ImportException {
+    // Otherwise another client's write could abort the transaction.
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    connection.setAutoCommit(false);
+    try {
+      rights.apply(connection);
+      if (!options.acceptDataLoss()) {
+        report.refuseLosses(file.toString());
+      }
+      connection.commit();
+    } finally {
+      // Enabling autocommit would commit what a failure has left.
+      connection.rollback();
+      connection.setAutoCommit(true);
     }
   }
 

@@ -42,6 +42,11 @@ final class DumpOutline {
   /** The calls of setval that have constant arguments. */
   final List<DumpTokens> sequenceValues = new ArrayList<>();
 
+  /** The statements on owners and rights, in the order of the dump. */
+  final List<DumpTokens> rights = new ArrayList<>();
+
+  final Set<DumpName> tablesWithRowSecurity = new LinkedHashSet<>();
+
   /** Whether the dump has statements that read rows, such as UPDATE. */
   boolean readsRows;
 

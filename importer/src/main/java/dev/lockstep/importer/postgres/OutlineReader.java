@@ -25,20 +25,22 @@ final class OutlineReader {
     "SYSTEM", "TABLESPACE", "SERVER", "SUBSCRIPTION", "PUBLICATION", "FOREIGN", "LARGE"
   };
 
-  private static final String[] ROLES = {"ROLE", "USER", "GROUP", "DEFAULT"};
+  private static final String[] ROLES = {"ROLE", "USER", "GROUP"};
 
   private final DumpOutline outline = new DumpOutline();
   private final DumpSession session = new DumpSession(DumpDialect.postgresql);
   private final SearchPath searchPath = new SearchPath();
   private final LargeObjects largeObjects;
   private final ImportReport report;
+  private final RightsReader rights;
   private final TableReader tables;
   private final Set<DumpName> tablesWithTriggers = new HashSet<>();
 
   OutlineReader(LargeObjects largeObjects, ImportReport report) {
     this.largeObjects = largeObjects;
     this.report = report;
-    this.tables = new TableReader(outline, session, report);
+    this.rights = new RightsReader(outline, report);
+    this.tables = new TableReader(outline, session, rights, report);
   }
 
   DumpOutline read(DumpSplitter in) throws IOException, ImportException {
@@ -59,7 +61,8 @@ final class OutlineReader {
   }
 
   private void read(DumpTokens written, SourcePosition place) throws IOException, ImportException {
-    boolean isDefinition = written.isAt("CREATE", "ALTER", "DROP", "COMMENT", "REFRESH", "SELECT");
+    boolean isDefinition =
+        written.isAt("CREATE", "ALTER", "DROP", "COMMENT", "REFRESH", "SELECT", "GRANT", "REVOKE");
     DumpTokens statement = isDefinition ? searchPath.qualify(written, session.schema()) : written;
     DumpTokens in = statement.copy();
     switch (in.keyword()) {
@@ -75,12 +78,15 @@ final class OutlineReader {
         outline.readsRows = true;
       }
       case "BEGIN", "START", "COMMIT", "END", "LOCK", "SHOW", "VACUUM", "CLUSTER", "REINDEX" -> {}
-      case "SET", "RESET" -> session.follow(statement);
+      case "SET", "RESET" -> {
+        rights.follow(statement);
+        session.follow(statement);
+      }
       case "CREATE" -> create(in, statement, place);
       case "ALTER" -> alter(in, statement);
       case "DROP" -> drop(in, statement);
       case "SELECT" -> call(in, statement);
-      case "GRANT", "REVOKE" -> grant(statement);
+      case "GRANT", "REVOKE" -> rights.add(statement);
       case "COMMENT" -> comment(in, statement);
       case "REFRESH", "SECURITY" -> outline.afterRows.add(DumpDefinition.other(statement));
       case "ANALYZE" -> report.notCopied(ImportReport.STATISTICS);
@@ -110,6 +116,7 @@ final class OutlineReader {
     kind += SqlNames.lower(in.keyword());
     in.skip("CONCURRENTLY");
     in.skip("IF", "NOT", "EXISTS");
+    rights.noteCreate(kind, name(in.copy()), in);
     switch (kind) {
       case "table" -> tables.create(newName(in), in, statement, place);
       case "index" -> tables.createIndex(in, statement);
@@ -144,7 +151,10 @@ final class OutlineReader {
     String name = in.take().folded();
     in.skipPast(kind.equals("rule") ? "TO" : "ON");
     DumpName table = name(in);
-    if (kind.equals("trigger")) {
+    if (kind.equals("policy")) {
+      rights.loseRowSecurity(table);
+      return;
+    } else if (kind.equals("trigger")) {
       tablesWithTriggers.add(table);
     }
     outline.afterRows.add(
@@ -154,7 +164,7 @@ final class OutlineReader {
   private boolean isNotSent(DumpTokens kind, DumpTokens statement) {
     if (kind.isAt(ROLES)) {
       // The report does not quote the statement, which may contain a password.
-      report.notCopied(ImportReport.PRIVILEGES);
+      report.notCopied(ImportReport.ROLES);
     } else if (kind.isAt(SERVER_OBJECTS)) {
       report.leftOut(DumpDefinition.describe(statement));
     } else if (kind.isAt("DATABASE")) {
@@ -168,8 +178,8 @@ final class OutlineReader {
   private void alter(DumpTokens in, DumpTokens statement) throws ImportException {
     if (in.skip("TABLE")) {
       tables.alter(in);
-    } else if (in.contains("OWNER", "TO") && !in.contains("RENAME")) {
-      report.notCopied(ImportReport.PRIVILEGES);
+    } else if (in.isAt("DEFAULT") || (in.contains("OWNER", "TO") && !in.contains("RENAME"))) {
+      rights.add(statement);
     } else if (in.isAt("INDEX") && in.contains("ATTACH", "PARTITION")) {
       // The index of the merged table takes the place of the partition's index.
       in.skipPast("ATTACH", "PARTITION");
@@ -205,22 +215,6 @@ final class OutlineReader {
         return;
       }
       outline.drops.add(DumpTokens.words("DROP " + kind + " IF EXISTS").followedBy(item));
-    }
-  }
-
-  /** Keeps only what makes a routine less open than a new one is. */
-  private void grant(DumpTokens statement) {
-    DumpTokens in = statement.copy();
-    boolean closesRoutine =
-        in.isAt("REVOKE")
-            && in.contains("FROM", "PUBLIC")
-            && in.skipPast("ON")
-            && in.skipAny("FUNCTION", "PROCEDURE");
-    DumpDefinition routine = closesRoutine ? outline.routines.get(name(in)) : null;
-    if (routine == null) {
-      report.notCopied(ImportReport.PRIVILEGES);
-    } else {
-      routine.statements().add(statement);
     }
   }
 

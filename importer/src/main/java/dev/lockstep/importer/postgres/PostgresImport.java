@@ -11,6 +11,7 @@ import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.dialect.DumpName;
 import dev.lockstep.importer.dialect.DumpSplitter;
 import dev.lockstep.importer.foreign.LargeObjects;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.importer.shared.Counts;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.importer.sqlite.DanglingRows;
@@ -36,7 +37,7 @@ import java.util.function.UnaryOperator;
  *   <li>A {@link Rehearsal} finds out which of them the node accepts.
  *   <li>A dry run over the rows finds the values that would be lost. Nothing has changed so far.
  *   <li>One transaction creates the tables, the rows follow in batches, and a last transaction
- *       creates routines, views and triggers. {@link Staging} makes these steps atomic.
+ *       creates routines, views, triggers and rights. {@link Staging} makes these steps atomic.
  * </ol>
  */
 public final class PostgresImport {
@@ -122,6 +123,7 @@ public final class PostgresImport {
   /** Rehearses definitions and rows, again if the rows show that a column must become a TEXT. */
   private ImportPlan rehearse() throws IOException, SQLException, ImportException {
     Set<String> textColumns = new HashSet<>();
+    TargetRights target = TargetRights.of(connection);
     while (true) {
       progress.at("checking the definitions", "");
       Rehearsal rehearsal;
@@ -129,7 +131,7 @@ public final class PostgresImport {
         rehearsal =
             new Rehearsal(
                 trial, outline, names, largeObjectColumns(), textColumns, choices.fromLine());
-        rehearsal.run();
+        rehearsal.run(target);
       }
       progress.at("checking the rows", "");
       DumpRows rows =

@@ -9,6 +9,7 @@ import dev.lockstep.importer.dialect.DumpName;
 import dev.lockstep.importer.dialect.DumpTokens;
 import dev.lockstep.importer.foreign.DumpType;
 import dev.lockstep.importer.foreign.NotImportable;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.legacy.schema.TypeView;
 import dev.lockstep.sql.syntax.text.QualifiedName;
@@ -72,10 +73,12 @@ final class Rehearsal {
     this.routines = new RoutineRehearsal(this, outline);
   }
 
-  void run() throws SQLException, ImportException {
+  void run(TargetRights target) throws SQLException, ImportException {
+    RightsRehearsal rights = new RightsRehearsal(this, target);
     if (fromLine <= 1) {
       dropReplaced();
     }
+    rights.followReplacements();
 
     for (DumpDefinition definition : outline.beforeRows) {
       if (!definition.kind().equals("table") && !needsTables(definition)) {
@@ -96,10 +99,12 @@ final class Rehearsal {
     completeTables(created);
     readColumns();
     trySequenceValues();
+    rights.followReplacements();
     plan.continueAfterRows();
     routines.createRest();
     createInAnyOrder(outline.afterRows);
     routines.reportFailing();
+    rights.apply(outline, fromLine > 1);
   }
 
   private static boolean needsTables(DumpDefinition definition) {

@@ -3,24 +3,32 @@ package dev.lockstep.importer.postgres;
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.core.FirstColumn;
 import dev.lockstep.importer.core.ImportSql;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.importer.sqlite.StagedTables;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.text.QualifiedName;
+import dev.lockstep.sql.syntax.text.StatementSplitter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * Makes an import of new tables atomic, although its rows do not fit one transaction.
  *
  * <p>The transaction that creates the tables also gives them provisional names, so no client sees
- * them, and writes an undo log into a table. The last transaction restores the names, and drops the
- * log. If the import fails in between, it runs the log; if it is killed, the next import does.
+ * them, and writes an undo log. The last transaction restores the names, and drops the log. If the
+ * import fails in between, it runs the log; if it is killed, the same user's next import does. The
+ * log is a view, so that no default privilege lets others add statements to it.
  */
 final class Staging implements AutoCloseable {
   private static final String LOG_SUFFIX = "undo";
+  private static final Pattern DROP =
+      Pattern.compile("(?i)DROP (?:TABLE|VIEW|SCHEMA|TYPE|DOMAIN|SEQUENCE|COLLATION|ROUTINE) ");
   private static final int TRIES = 5;
 
   /** How many statements share a request, for which the node reads the whole schema. */
@@ -29,19 +37,24 @@ final class Staging implements AutoCloseable {
   private final Connection connection;
   private final String id = StagedTables.newId();
 
+  /** Stands beside the first table, since the user may have no other schema. */
+  private QualifiedName log = new QualifiedName(QualifiedName.PUBLIC, id + LOG_SUFFIX);
+
   /** Takes this import's lock, and undoes the imports that were killed. */
   Staging(Connection connection) throws SQLException {
     this.connection = connection;
     StagedTables.lock(connection, id);
     switchOffForeignKeys(connection);
-    for (String log :
+    for (String stored :
         FirstColumn.of(
             connection,
-            "SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE ?",
-            GeneratedNames.IMPORT_PREFIX + "_".repeat(StagedTables.ID_CHARS) + LOG_SUFFIX)) {
-      String other = log.substring(0, log.length() - LOG_SUFFIX.length());
-      if (StagedTables.lock(connection, other)) {
-        undo(log);
+            "SELECT name FROM sqlite_schema AS stored_schema WHERE type = 'view' AND name LIKE ?",
+            "%" + GeneratedNames.IMPORT_PREFIX + "_".repeat(StagedTables.ID_CHARS) + LOG_SUFFIX)) {
+      QualifiedName left = QualifiedName.ofStored(stored);
+      String other = left.name().substring(0, left.name().length() - LOG_SUFFIX.length());
+      // Another user's log could have any statement.
+      if (TargetRights.of(connection).owns(stored) && StagedTables.lock(connection, other)) {
+        undo(left);
         StagedTables.unlock(connection, other);
       }
     }
@@ -70,12 +83,17 @@ final class Staging implements AutoCloseable {
       undo.add("DROP TABLE IF EXISTS " + TargetNames.sql(provisional(table)));
     }
     undo.addAll(plan.undo);
-    statements.add("CREATE TABLE " + log() + " (step INTEGER PRIMARY KEY, statement TEXT)");
-    for (int step = 0; step < undo.size(); step++) {
-      statements.add(
-          "INSERT INTO %s VALUES (%s, %s)"
-              .formatted(log(), step, ImportSql.literal(undo.get(step))));
+    if (!plan.tables.isEmpty()) {
+      log = plan.tables.getFirst().sibling(log.name());
     }
+    // The log is dropped as late as possible, which is before its schema.
+    undo.add(dropOf(log));
+    undo.sort(Comparator.comparing(drop -> drop.startsWith("DROP SCHEMA")));
+    StringJoiner steps = new StringJoiner(", ");
+    for (int step = 0; step < undo.size(); step++) {
+      steps.add("(" + step + ", " + ImportSql.literal(undo.get(step)) + ")");
+    }
+    statements.add("CREATE VIEW " + TargetNames.sql(log) + " (step, statement) AS VALUES " + steps);
     commit(connection, statements);
   }
 
@@ -84,7 +102,7 @@ final class Staging implements AutoCloseable {
     List<String> statements = new ArrayList<>();
     plan.tables.forEach(table -> statements.add(rename(provisional(table), table)));
     statements.addAll(plan.afterRows);
-    statements.add("DROP TABLE " + log());
+    statements.add(dropOf(log));
     try {
       commit(connection, statements);
     } catch (SQLException e) {
@@ -128,7 +146,7 @@ final class Staging implements AutoCloseable {
     boolean interrupted = Thread.interrupted();
     try {
       if (hasLog()) {
-        undo(log());
+        undo(log);
       }
       return new ImportException(message + "; nothing was imported", failure);
     } catch (SQLException e) {
@@ -143,13 +161,18 @@ final class Staging implements AutoCloseable {
     }
   }
 
-  private void undo(String log) throws SQLException {
-    List<String> drops =
-        new ArrayList<>(
-            FirstColumn.of(
-                connection, "SELECT statement FROM " + ImportSql.quoted(log) + " ORDER BY step"));
-    drops.add("DROP TABLE " + ImportSql.quoted(log));
-    for (String drop : drops) {
+  private static String dropOf(QualifiedName log) {
+    return "DROP VIEW " + TargetNames.sql(log);
+  }
+
+  private void undo(QualifiedName log) throws SQLException {
+    for (String drop :
+        FirstColumn.of(
+            connection, "SELECT statement FROM " + TargetNames.sql(log) + " ORDER BY step")) {
+      // Whoever has GRANT CREATE can replace a log, and must not become a superuser that way.
+      if (!DROP.matcher(drop).lookingAt() || StatementSplitter.split(drop).size() != 1) {
+        throw new SQLException("the view " + log + " is no undo log of an import; drop it");
+      }
       try {
         Trial.execute(connection, drop);
       } catch (SQLException e) {
@@ -162,12 +185,11 @@ final class Staging implements AutoCloseable {
   }
 
   private boolean hasLog() throws SQLException {
-    return !FirstColumn.of(connection, "SELECT 1 FROM sqlite_schema WHERE name = ?", log())
+    return !FirstColumn.of(
+            connection,
+            "SELECT 1 FROM sqlite_schema AS stored_schema WHERE lower(name) = lower(?)",
+            log.stored())
         .isEmpty();
-  }
-
-  private String log() {
-    return id + LOG_SUFFIX;
   }
 
   @Override

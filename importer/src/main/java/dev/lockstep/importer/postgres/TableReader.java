@@ -13,10 +13,12 @@ import java.util.List;
 final class TableReader {
   private final DumpOutline outline;
   private final DumpSession session;
+  private final RightsReader rights;
   private final ImportReport report;
   private boolean hasRows;
 
-  TableReader(DumpOutline outline, DumpSession session, ImportReport report) {
+  TableReader(DumpOutline outline, DumpSession session, RightsReader rights, ImportReport report) {
+    this.rights = rights;
     this.outline = outline;
     this.session = session;
     this.report = report;
@@ -120,7 +122,11 @@ final class TableReader {
           table == null
               && (action.contains("DROP", "CONSTRAINT") || action.contains("DROP", "DEFAULT"));
       if (action.isAt("OWNER")) {
-        report.notCopied(ImportReport.PRIVILEGES);
+        rights.add(alteration(name, action).first());
+      } else if (action.contains("ROW", "LEVEL", "SECURITY")) {
+        if (action.isAt("ENABLE")) {
+          rights.loseRowSecurity(name);
+        }
       } else if (changesValues(action.copy())) {
         report.lostEffect(alteration(name, action).first());
       } else if (table != null && !action.contains("TRIGGER", "ALL")) {

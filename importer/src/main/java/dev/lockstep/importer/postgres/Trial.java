@@ -83,6 +83,11 @@ final class Trial implements AutoCloseable {
     return warnings;
   }
 
+  /** Call this before statements that are sent on the connection itself, so that they stay. */
+  void forgetSavepoint() {
+    savepoint = null;
+  }
+
   /** Throws unless a statement would run, and leaves no effect. */
   void test(String sql) throws SQLException, NotImportable {
     run(List.of(sql), true, false);

@@ -17,6 +17,8 @@ import dev.lockstep.importer.foreign.ForeignDump;
 import dev.lockstep.importer.meaning.SqliteMeaning;
 import dev.lockstep.importer.meaning.UtcKeys;
 import dev.lockstep.importer.postgres.PostgresImport;
+import dev.lockstep.importer.rights.ReplacedObjects;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.importer.shared.Counter;
 import dev.lockstep.importer.shared.TargetSettings;
 import dev.lockstep.importer.sqlite.DanglingRows;
@@ -60,6 +62,8 @@ public final class StatementImport implements Import {
           "INSERT\\s+INTO\\s+[\"'`]?sqlite_sequence\\b.*?\\bVALUES\\s*"
               + "\\(\\s*'((?:[^']|'')*+)'\\s*,\\s*(\\d+)\\s*\\)",
           FLAGS);
+
+  private static final Pattern DEFINITION = Pattern.compile("(?:CREATE|ALTER|DROP)\\b", FLAGS);
 
   private static final Pattern FOREIGN_KEYS = Pattern.compile("PRAGMA\\s+foreign_keys\\b.*", FLAGS);
 
@@ -180,6 +184,8 @@ public final class StatementImport implements Import {
     ImportBatch batch = new ImportBatch("statements", ImportBatch.After.GOES_ON);
     long size = Files.size(file);
     boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
+    TargetRights target = TargetRights.of(connection);
+    ReplacedObjects replaced = new ReplacedObjects(target, connection, report);
     try (StatementSource dump = source.open();
         Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
@@ -191,6 +197,9 @@ public final class StatementImport implements Import {
         } else if (dump.place().line() >= script.fromLine()) {
           for (String one : translated(sql)) {
             execute(one, dump.place(), statement, batch, isStandardMode);
+            if (target.listed().hasOwners() && DEFINITION.matcher(one).lookingAt()) {
+              replaced.update();
+            }
           }
         }
         if (batch.isSent()) {

@@ -1,7 +1,9 @@
 package dev.lockstep.importer.sqlite;
 
 import dev.lockstep.importer.api.ImportException;
+import dev.lockstep.importer.core.FirstColumn;
 import dev.lockstep.importer.core.ImportSql;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.Connection;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Finds rows that violate foreign keys. */
 public final class DanglingRows {
@@ -70,11 +73,55 @@ public final class DanglingRows {
         }
       }
       for (String child : children) {
-        dangling.addAll(
-            in(statement, "pragma_foreign_key_check(" + ImportSql.literal(child) + ")"));
+        dangling.addAll(of(child, statement));
       }
     }
     return dangling.stream().map(QualifiedName::inMessage).toList();
+  }
+
+  private static List<String> of(String child, Statement statement) throws SQLException {
+    try {
+      return in(statement, "pragma_foreign_key_check(" + ImportSql.literal(child) + ")");
+    } catch (SQLException e) {
+      if (!SqlState.INSUFFICIENT_PRIVILEGE.code().equals(e.getSQLState())) {
+        throw e;
+      }
+      // SQLite's check reads without regard to rights, so a limited user may not call it.
+      return in(statement, queryOf(child, statement.getConnection()));
+    }
+  }
+
+  /** Returns a query with the rows of {@code pragma_foreign_key_check}, but no rowids. */
+  private static String queryOf(String child, Connection connection) throws SQLException {
+    StringJoiner union = new StringJoiner(" UNION ALL ", "(", ") AS dangling");
+    String keys = "SELECT DISTINCT id FROM pragma_foreign_key_list(?)";
+    for (String id : FirstColumn.of(connection, keys, child)) {
+      String parts = " FROM pragma_foreign_key_list(?) WHERE id = " + id + " ORDER BY seq";
+      String parent = FirstColumn.of(connection, "SELECT \"table\"" + parts, child).getFirst();
+      List<String> from = FirstColumn.of(connection, "SELECT \"from\"" + parts, child);
+      List<String> to = FirstColumn.of(connection, "SELECT \"to\"" + parts, child);
+      if (to.getFirst() == null) {
+        String key = "SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk";
+        to = FirstColumn.of(connection, key, parent);
+      }
+      StringJoiner isSet = new StringJoiner(" AND ");
+      StringJoiner matches = new StringJoiner(" AND ");
+      for (int i = 0; i < from.size(); i++) {
+        isSet.add("c." + ImportSql.quoted(from.get(i)) + " IS NOT NULL");
+        matches.add("p." + ImportSql.quoted(to.get(i)) + " = c." + ImportSql.quoted(from.get(i)));
+      }
+      union.add(
+          ("SELECT %s AS \"table\", %s AS parent, CAST(NULL AS BIGINT) AS rowid FROM %s AS c"
+                  + " WHERE %s AND NOT EXISTS (SELECT 1 FROM %s AS p WHERE %s)")
+              .formatted(
+                  ImportSql.literal(child),
+                  ImportSql.literal(parent),
+                  QualifiedName.ofStored(child).quoted(),
+                  isSet,
+                  QualifiedName.ofStored(parent).quoted(),
+                  matches));
+    }
+    return union.toString();
   }
 
   /** Returns the exception that rejects an import source because it violates foreign keys. */

@@ -2,8 +2,11 @@ package dev.lockstep.importer.sqlite;
 
 import dev.lockstep.importer.api.ImportException;
 import dev.lockstep.importer.core.FirstColumn;
+import dev.lockstep.importer.core.ImportReport;
 import dev.lockstep.importer.core.ImportSql;
 import dev.lockstep.importer.meaning.UtcKeys;
+import dev.lockstep.importer.rights.ReplacedObjects;
+import dev.lockstep.importer.rights.TargetRights;
 import dev.lockstep.sql.catalog.GeneratedNames;
 import dev.lockstep.sql.ddl.plan.NotValid;
 import dev.lockstep.sql.legacy.schema.TypeView;
@@ -111,12 +114,23 @@ public final class StagedTables implements AutoCloseable {
     try {
       for (Map.Entry<String, List<String>> abandoned : tables.entrySet()) {
         if (lock(connection, abandoned.getKey())) {
-          drop(connection, abandoned.getValue());
+          dropIfPermitted(connection, abandoned.getValue());
           unlock(connection, abandoned.getKey());
         }
       }
     } finally {
       DatabaseCopy.switchForeignKeys(connection, "ON");
+    }
+  }
+
+  private static void dropIfPermitted(Connection connection, List<String> tables)
+      throws SQLException {
+    try {
+      drop(connection, tables);
+    } catch (SQLException e) {
+      if (!SqlState.INSUFFICIENT_PRIVILEGE.code().equals(e.getSQLState())) {
+        throw e;
+      }
     }
   }
 
@@ -188,12 +202,19 @@ public final class StagedTables implements AutoCloseable {
   }
 
   private void rename(Set<String> inTheWay, End end) throws SQLException, ImportException {
+    ReplacedObjects views =
+        inTheWay.isEmpty()
+            ? null
+            : new ReplacedObjects(TargetRights.of(connection), connection, new ImportReport());
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       List<String> again = new ArrayList<>(lateChecks);
       for (String name : inTheWay) {
         again.addAll(takeAway(statement, name));
+      }
+      if (views != null) {
+        views.update();
       }
       for (String table : made) {
         statement.execute(
@@ -204,6 +225,9 @@ public final class StagedTables implements AutoCloseable {
       }
       for (String definition : again) {
         statement.execute(definition);
+      }
+      if (views != null) {
+        views.update();
       }
       end.run(statement);
       connection.commit();

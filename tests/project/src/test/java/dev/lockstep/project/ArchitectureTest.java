@@ -223,6 +223,7 @@ final class ArchitectureTest {
       ".meaning",
       ".dialect",
       ".dumpformat",
+      ".rights",
       ".csv",
       ".sqlite",
       ".own",

@@ -55,6 +55,23 @@ final class PostgresLoadsDumpIT {
       server.psql("loaded", SCRIPTS.resolve("schemas-dumped.sql"));
       String ofSchemas = Files.readString(SCRIPTS.resolve("schemas-queries.sql"));
       assertThat(answers(loaded, ofSchemas)).isEqualTo(answers(built, ofSchemas));
+
+      assertRightsAreKept(server);
+    }
+  }
+
+  /** {@code DumpedRightsIT} expects the same outcomes of a copy in Lockstep. */
+  private static void assertRightsAreKept(PostgresServer server) throws Exception {
+    assertThat(answers(server.jdbcUrl(), "CREATE DATABASE rights")).isEmpty();
+    server.psql("rights", SCRIPTS.resolve("rights-dumped.sql"));
+    String url = server.jdbcUrl().replace("/postgres?", "/rights?");
+    for (String line : Files.readAllLines(SCRIPTS.resolve("rights-probes.txt"))) {
+      String[] probe = line.split("\\|", -1);
+      assertThat(answers(url, "SET ROLE \"" + probe[0] + "\";" + probe[2]))
+          .filteredOn(answer -> answer.startsWith("error"))
+          .as(line)
+          .isEqualTo(
+              probe[1].equals("ok") ? List.of() : List.of("error " + probe[1] + " in " + probe[2]));
     }
   }
 
