@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -131,6 +132,9 @@ public final class CheckCommand implements Callable<Integer> {
     // The check goes on after a failed statement, to report all of them.
     try (ThrowawayNode node = new ThrowawayNode();
         Connection connection = ThrowawayNode.connect(node.start(sqlMode) + "&autosave=always")) {
+      Set<String> roles = AssumedRoles.of(migrations);
+      AssumedRoles.create(roles, connection);
+      report.assumed(roles);
       for (int i = 0; i < migrations.size(); i++) {
         progress.at("Running file ", (i + 1) + " of " + migrations.size());
         new MigrationTrial(connection, report).run(migrations.get(i));

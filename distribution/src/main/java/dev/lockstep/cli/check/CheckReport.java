@@ -32,7 +32,13 @@ final class CheckReport {
 
   private final List<String> lateFailures = new ArrayList<>();
 
+  private final List<String> assumedRoles = new ArrayList<>();
   private int statements;
+
+  /** Notes the roles that the check has created for the migrations. */
+  void assumed(Collection<String> roles) {
+    assumedRoles.addAll(roles);
+  }
 
   /** Notes a success. The warning may be null. */
   void ran(Migration.Step step, SQLWarning warning) {
@@ -92,6 +98,7 @@ final class CheckReport {
     print(out, "Likely follow-ups of these refusals:", grouped(consequences));
     print(out, "Defined, but will fail when used:", lateFailures);
     print(out, "Warnings:", grouped(warnings));
+    print(out, "Roles that the database must have before the migrations run:", assumedRoles);
   }
 
   String summary(int files) {

@@ -63,6 +63,9 @@ final class MigrationTrial {
     }
     connection.setAutoCommit(true);
     execute("PRAGMA foreign_keys = ON");
+    if (isStandardMode) {
+      execute("RESET ROLE");
+    }
   }
 
   private SQLWarning execute(String sql) throws SQLException {
