@@ -2,6 +2,7 @@ package dev.lockstep.cli.dump;
 
 import static dev.lockstep.cli.SecuredCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.SecuredCluster;
 import dev.lockstep.cli.SecuredCluster.Database;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -152,6 +154,29 @@ final class DumpedRightsIT {
     run("import", file, copy.url("admin")).succeeded();
 
     assertThat(copy.grants()).isEqualTo(loose.grants());
+  }
+
+  @Test
+  void snapshotKeepsItsSchemaAndRightsAfterASystemTable() throws Exception {
+    Database busy =
+        cluster.create(
+            "busy",
+            """
+            CREATE USER reader PASSWORD 'reader-password';
+            CREATE TABLE open (n INT);
+            CREATE TABLE secret (n INT);
+            GRANT SELECT ON open TO reader
+            """);
+    String granted = "SELECT object FROM lockstep.grants WHERE grantee = 'reader'";
+
+    try (Snapshot snapshot = Snapshot.open(busy.url("reader"), new Properties())) {
+      assertThat(snapshot.texts(granted)).containsExactly("open");
+      busy.execute("admin", "DROP TABLE secret; ALTER TABLE open RENAME TO secret");
+
+      assertThat(snapshot.texts(granted)).containsExactly("open");
+      assertThatThrownBy(() -> snapshot.texts("SELECT n FROM secret"))
+          .hasFieldOrPropertyWithValue("SQLState", "42501");
+    }
   }
 
   private String dump(String option) throws IOException {

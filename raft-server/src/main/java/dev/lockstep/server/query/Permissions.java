@@ -379,9 +379,7 @@ public final class Permissions {
       int schemaVersion)
       throws RefusedException, SQLException {
     Acting acting = acting(changed);
-    if (database.analyzer().schemaVersion() == schemaVersion
-        || reader.showsSystem()
-        || !dependsOnObjects(changed)) {
+    if (database.analyzer().schemaVersion() == schemaVersion || !dependsOnObjects(changed)) {
       check(statement, number, acting, null);
       return;
     }
