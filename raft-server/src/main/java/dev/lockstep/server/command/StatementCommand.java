@@ -9,6 +9,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.facts.rows.KeyDigests;
 import dev.lockstep.sql.runtime.FirstFormat;
+import dev.lockstep.sql.runtime.access.Ownership;
 import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.stored.ObjectTable;
@@ -182,7 +183,9 @@ public record StatementCommand(
   /** Whether the leader has added this statement to a client's DDL. It has no result of its own. */
   public boolean updatesCatalog() {
     return kind == Kind.DEFINITION
-        && (WrittenTexts.isUpdate(call.sql()) || ObjectTable.isUpdate(call.sql()));
+        && (WrittenTexts.isUpdate(call.sql())
+            || ObjectTable.isUpdate(call.sql())
+            || Ownership.isUpdate(call.sql()));
   }
 
   /** Whether the text is a {@link RoutineProgram}, and no SQL. */
@@ -197,6 +200,9 @@ public record StatementCommand(
     }
     if (isProgram()) {
       return FirstFormat.PROGRAMS;
+    }
+    if (Ownership.isUpdate(call.sql())) {
+      return FirstFormat.OWNERS;
     }
     if (updatesCatalog()) {
       return ObjectTable.isUpdate(call.sql())

@@ -162,7 +162,13 @@ final class DefinitionRunner {
   /** Runs an update that the leader has added to a client's DDL. */
   void updateCatalog(String sql) throws SQLException {
     connection.writer().checkTransaction();
-    if (WrittenTexts.isUpdate(sql)) {
+    if (Ownership.isUpdate(sql)) {
+      if (sql.endsWith(Ownership.SETTLE)) {
+        settleOwners();
+      } else {
+        connection.writer().execute(sql);
+      }
+    } else if (WrittenTexts.isUpdate(sql)) {
       WrittenTexts.update(connection.writer(), sql);
     } else if (ensureCatalog()) {
       ObjectTable.update(connection.writer().connection(), sql);

@@ -161,10 +161,12 @@ public final class ClientTraits {
 
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
-    boolean namesCreator =
-        (user.isLocal() || role(plan.settings()) != null)
-            && database.replica().format() >= FirstFormat.OWNERS;
-    return PlanCommands.of(plan, maxRows, session(plan.settings()), namesCreator);
+    return PlanCommands.of(
+        plan,
+        maxRows,
+        session(plan.settings()),
+        database.replica().format() >= FirstFormat.OWNERS,
+        user.isLocal() || role(plan.settings()) != null);
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

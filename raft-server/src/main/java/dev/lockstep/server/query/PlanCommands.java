@@ -8,8 +8,9 @@ import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.query.Plan.Statement;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
+import dev.lockstep.sql.runtime.access.Ownership;
 import dev.lockstep.sql.runtime.function.SettingFunction;
-import dev.lockstep.sql.runtime.stored.ObjectTable;
+import dev.lockstep.sql.runtime.stored.WrittenTexts;
 import dev.lockstep.sql.syntax.text.StatementKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +23,17 @@ final class PlanCommands {
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param session the client's session, of which each statement gets what it can read
-   * @param namesCreator whether the first definition carries the settings, from which replicas take
-   *     the owner of new objects
+   * @param keepsOwners whether the format has owners
+   * @param isOfRole whether a role of the database sends the plan. Its first definition then
+   *     carries the settings, from which replicas take the owner of new objects
    */
   static List<StatementCommand> of(
-      Plan plan, long maxRows, SessionContext session, boolean namesCreator) {
+      Plan plan, long maxRows, SessionContext session, boolean keepsOwners, boolean isOfRole) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts = Limits.STATEMENTS_MAX - requiredCount(statements);
     boolean definesSettingReader = definesSettingReader(statements);
-    boolean lacksCreator = namesCreator;
+    boolean lacksCreator = keepsOwners && isOfRole;
     for (Statement statement : statements) {
       boolean isFirstDefinition = lacksCreator && statement.analyzed().kind() == StatementKind.DDL;
       lacksCreator &= !isFirstDefinition;
@@ -46,7 +48,9 @@ final class PlanCommands {
               .withPlain(statement.analyzed().plain());
       commands.add(command.withTableDigest(statement.tableDigest()));
       for (String update : statement.textUpdates()) {
-        if (ObjectTable.isUpdate(update) || roomForTexts-- > 0) {
+        if (Ownership.isUpdate(update)
+            ? keepsOwners
+            : !WrittenTexts.isUpdate(update) || roomForTexts-- > 0) {
           commands.add(
               new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
         }
@@ -64,7 +68,7 @@ final class PlanCommands {
     int count = statements.size();
     for (Statement statement : statements) {
       for (String update : statement.textUpdates()) {
-        count += ObjectTable.isUpdate(update) ? 1 : 0;
+        count += WrittenTexts.isUpdate(update) ? 0 : 1;
       }
     }
     return count;

@@ -19,14 +19,9 @@ import java.util.List;
  */
 record FollowingRights(ScriptSchema schema, boolean isFirst, boolean isLast) {
 
-  List<AnalyzedStatement> around(String sql, List<AnalyzedStatement> steps) {
-    List<Rename> renames =
-        schema.isStandard() ? schema.catalogChanges().takeRenames() : renameIn(sql);
-    // In the standard mode, replicas learn of a drop from the stored catalog.
-    boolean drops = !isLast && !schema.isStandard() && sql.regionMatches(true, 0, "DROP", 0, 4);
-    if (renames.isEmpty() && !drops) {
-      return steps;
-    }
+  /** In the standard mode, a rename is a step. So nodes of format 6 follow it too. */
+  List<AnalyzedStatement> around(List<AnalyzedStatement> steps) {
+    List<Rename> renames = schema.catalogChanges().takeRenames();
     List<AnalyzedStatement> all = new ArrayList<>();
     if (!isFirst && renames.stream().anyMatch(FollowingRights::changesSchema)) {
       // A new object gets the default privileges of the schema in which it was created.
@@ -34,17 +29,25 @@ record FollowingRights(ScriptSchema schema, boolean isFirst, boolean isLast) {
     }
     all.addAll(steps);
     renames.forEach(each -> all.add(step(Ownership.rename(each.from(), each.to()))));
-    if (drops && steps.stream().anyMatch(TextAnalysis::isDrop)) {
-      all.add(step(Ownership.SETTLE));
-    }
     return all;
+  }
+
+  /** SQLite's kind has no stored catalog that would tell of drops, and one result a statement. */
+  List<String> updatesAfter(String sql) {
+    if (schema.isStandard()) {
+      return List.of();
+    } else if (!isLast && sql.regionMatches(true, 0, "DROP", 0, 4)) {
+      return List.of(Ownership.asUpdate(Ownership.SETTLE));
+    }
+    return renameIn(sql).stream()
+        .map(each -> Ownership.asUpdate(Ownership.rename(each.from(), each.to())))
+        .toList();
   }
 
   private static boolean changesSchema(Rename rename) {
     return !Securable.schemaOf(rename.from()).equals(Securable.schemaOf(rename.to()));
   }
 
-  /** SQLite's kind has no stored catalog. It can rename only a table. */
   private static List<Rename> renameIn(String sql) {
     Words words = Words.of(sql.regionMatches(true, 0, "ALTER", 0, 5) ? sql : "");
     int last = words.size() - 1;

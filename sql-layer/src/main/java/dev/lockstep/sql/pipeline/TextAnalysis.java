@@ -227,7 +227,8 @@ public final class TextAnalysis implements AutoCloseable {
         outdated == null ? onSchemas(sql, rights) : migration(outdated);
     statements = statements == null ? onObjects(sql, isLast, rights) : statements;
     statements = rights == null ? requiringTypes(sql, statements) : statements;
-    statements = new FollowingRights(schema, definitions.isEmpty(), isLast).around(sql, statements);
+    FollowingRights following = new FollowingRights(schema, definitions.isEmpty(), isLast);
+    statements = following.around(statements);
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
       definitions.add(sql);
     }
@@ -236,6 +237,7 @@ public final class TextAnalysis implements AutoCloseable {
     }
     List<String> updates = new ArrayList<>(written.takeUpdates());
     updates.addAll(schema.catalogChanges().takeUpdates());
+    updates.addAll(following.updatesAfter(sql));
     return new Piece(statements, updates);
   }
 
@@ -245,7 +247,7 @@ public final class TextAnalysis implements AutoCloseable {
     return schema.takeStatements();
   }
 
-  static boolean isDrop(AnalyzedStatement statement) {
+  private static boolean isDrop(AnalyzedStatement statement) {
     return statement.kind() == StatementKind.DDL
         && StatementShape.of(statement.sql()).word(0).equals("DROP");
   }

@@ -31,6 +31,8 @@ public final class Ownership {
 
   private static final String RENAME = "UPDATE OR REPLACE " + AccessTable.TABLE + " SET object = ";
 
+  private static final String UPDATE = "/*format 7: no result*/ ";
+
   private final Connection connection;
   private final List<AccessRow> rows;
   private final Map<String, Securable> objects;
@@ -61,6 +63,15 @@ public final class Ownership {
   /** Whether a statement reads or changes owners, and so needs them settled. */
   public static boolean isUsedBy(String sql) {
     return AccessTable.isChange(sql) || sql.startsWith(TRANSFER);
+  }
+
+  /** Makes a {@link #SETTLE} or a {@link #rename} an update of the catalog, which has no result. */
+  public static String asUpdate(String sql) {
+    return UPDATE + sql;
+  }
+
+  public static boolean isUpdate(String sql) {
+    return sql.startsWith(UPDATE);
   }
 
   public static boolean isRename(String sql) {
