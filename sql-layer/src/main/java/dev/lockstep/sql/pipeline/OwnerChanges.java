@@ -81,10 +81,15 @@ record OwnerChanges(Catalog catalog, Securables securables) {
   AnalyzedStatement of(RightsCommand.ReassignOwned command) {
     List<String> roles = securables.roles(command.roles());
     String role = securables.role(command.newOwner());
+    RequiredRights toReassign =
+        RequiredRights.all(
+            roles.stream()
+                .map(from -> RequiredRights.of(new Need.ToReassign(from, role)))
+                .toList());
     return statement(
         transfer("grantee IN (" + grantees(roles) + ")", command.newOwner()),
         "REASSIGN OWNED BY %s TO %s".formatted(String.join(", ", roles), role),
-        toActFor(roles).and(toActFor(role)),
+        toActFor(roles).and(toActFor(role)).and(toReassign),
         Set.of(Trait.NEEDS_OWNERS));
   }
 

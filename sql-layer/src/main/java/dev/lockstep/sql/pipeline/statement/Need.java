@@ -6,6 +6,7 @@ import dev.lockstep.sql.runtime.access.Rights;
 import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import java.util.List;
+import java.util.Objects;
 
 /** One condition on the rights of an {@link Actor}. Objects are named by their ids. */
 public sealed interface Need {
@@ -79,6 +80,33 @@ public sealed interface Need {
       return receiver == null || !rights.isLimited()
           ? null
           : new OnObject(schemaId, Privilege.CREATE.bit()).denial(receiver, access);
+    }
+  }
+
+  /** A limited user can reassign objects only if OWNER TO could give away each of them. */
+  record ToReassign(String from, String to) implements Need {
+    @Override
+    public String denial(Rights rights, AccessList access) {
+      if (from.equals(to) || !rights.isLimited()) {
+        return null;
+      }
+      return access.rows().stream()
+          .filter(row -> row.isOwnership() && row.grantee().equals(from))
+          .map(row -> denialFor(row.object(), rights, access))
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
+    }
+
+    private String denialFor(String id, Rights rights, AccessList access) {
+      if (id.equals(Securable.DATABASE)) {
+        return new General(Privilege.SUPERUSER).denial(rights, access);
+      } else if (Securable.kindOf(id) == Securable.Kind.SCHEMA) {
+        return new OnObject(Securable.DATABASE, Privilege.CREATE.bit()).denial(rights, access);
+      }
+      String schema = Securable.idOfSchema(Securable.schemaOf(id));
+      boolean getsSchemaToo = access.ownerOf(schema).equals(from);
+      return getsSchemaToo ? null : new ToGive(to, schema).denial(rights, access);
     }
   }
 
