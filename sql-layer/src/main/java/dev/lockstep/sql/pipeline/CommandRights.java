@@ -142,12 +142,21 @@ final class CommandRights {
       case RoutineCommand.SetOwner owner -> toOwn(routines.existing(owner.routine()));
       case RoutineCommand.Alter alter -> toOwn(routines.existing(alter.routine()));
       case RoutineCommand.Comment comment -> toOwn(routines.existing(comment.routine()));
-      case RoutineCommand.Grant grant ->
-          RequiredRights.all(routines.of(grant).stream().map(this::toOwn).toList());
+      case RoutineCommand.Grant grant -> toGrant(grant);
       case RoutineCommand.CreateTrigger create -> toCreate(create.trigger(), create.orReplace());
       case RoutineCommand.OnTrigger trigger -> objects.toAlter(trigger.table());
       case RoutineCommand.SwitchTriggers switches -> objects.toAlter(switches.table());
     };
+  }
+
+  private RequiredRights toGrant(RoutineCommand.Grant grant)
+      throws StatementException, SQLException {
+    RequiredRights toOwn =
+        RequiredRights.all(routines.of(grant).stream().map(this::toOwn).toList());
+    boolean isOnAll = grant.routines().stream().anyMatch(each -> each.name() == null);
+    return isOnAll
+        ? RequiredRights.onSchema(schemaNamed(grant.schema()), Privilege.USAGE).and(toOwn)
+        : toOwn;
   }
 
   private String idOf(Routine routine) {
