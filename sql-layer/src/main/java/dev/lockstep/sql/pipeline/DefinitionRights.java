@@ -242,7 +242,7 @@ final class DefinitionRights {
     return RequiredRights.toUse(type, Privilege.OWNER.bit())
         .and(
             change.action() instanceof TypeAction.RenameType rename
-                ? objects.toCreate(rename.newName(), true)
+                ? OwnedObjects.toRenameType(change.name().name(), rename.newName())
                 : toEvaluate());
   }
 

@@ -76,6 +76,14 @@ record OwnedObjects(Catalog catalog) {
         : RequiredRights.on(Securable.DATABASE, Privilege.TEMPORARY.bit());
   }
 
+  /** Unlike other renames, that of a type needs no CREATE on its schema in PostgreSQL. */
+  static RequiredRights toRenameType(String name, String newName) {
+    String schema = QualifiedName.ofStored(newName).schema();
+    return SqlNames.same(schema, QualifiedName.ofStored(name).schema())
+        ? toTake(newName)
+        : toTake(newName).and(RequiredRights.onSchema(schema, Privilege.CREATE));
+  }
+
   RequiredRights toRename(ObjectName object, String newName) throws SQLException {
     return catalog.schema().temporaryNames().contains(SqlNames.lower(object.name()))
         ? toCreateTemporary(newName)
