@@ -117,7 +117,9 @@ final class CommandRights {
     RoutineCommand command =
         SchemaChanges.commandIn(sql) == null ? RoutineCommandParser.parse(sql) : null;
     if (command != null) {
-      return objects.toNameAllIn(sql).and(of(command));
+      String created =
+          command instanceof RoutineCommand.Create create ? create.routine().name() : null;
+      return objects.toNameAllIn(sql, created).and(of(command));
     }
     Utility utility = new SqlParser(sql, Dialect.EXTENDED).parseUtility();
     if (utility != null) {
@@ -134,7 +136,10 @@ final class CommandRights {
         yield objects
             .toCreate(create.routine().name(), true)
             .and(objects.toNameAllIn(create.routine()))
-            .and(replaced == null ? NOTHING : toOwn(replaced));
+            .and(
+                replaced == null
+                    ? NOTHING
+                    : RequiredRights.on(idOf(replaced), Privilege.OWNER.bit()));
       }
       case RoutineCommand.Drop drop -> toDrop(drop);
       case RoutineCommand.Rename rename ->

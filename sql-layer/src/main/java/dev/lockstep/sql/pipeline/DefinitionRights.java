@@ -59,7 +59,9 @@ final class DefinitionRights {
     return switch (tree) {
       case Definition definition ->
           objects
-              .toNameAllIn(sql)
+              .toNameAllIn(
+                  sql,
+                  tree instanceof Definition.CreateView view ? view.head().name().name() : null)
               .and(NamedObjects.toNameAllIn(tree, catalog))
               .and(ofDefinition(definition));
       case StatementTree.Truncate truncate -> ofTruncation(truncate);
@@ -140,7 +142,7 @@ final class DefinitionRights {
     String name = head.name().name();
     RequiredRights toCreate =
         isTemporary(head) ? objects.toCreateTemporary(name) : objects.toCreate(name, true);
-    return head.orReplace() ? toCreate.and(objects.toAlter(name)) : toCreate;
+    return head.orReplace() ? toCreate.and(objects.toReplace(name)) : toCreate;
   }
 
   private static boolean isTemporary(Definition.Head head) {

@@ -42,11 +42,17 @@ record OwnedObjects(Catalog catalog) {
   /** A missing object needs nothing, because its statement fails or does nothing. */
   RequiredRights toAlter(String name) throws SQLException {
     String id = idOf(name);
+    return id == null ? RequiredRights.NOTHING : RequiredRights.toName(id).and(toReplace(name));
+  }
+
+  /** OR REPLACE needs no USAGE on the schema. */
+  RequiredRights toReplace(String name) throws SQLException {
+    String id = idOf(name);
     if (id == null) {
       return RequiredRights.NOTHING;
     }
     return Securable.kindOf(SqlNames.lower(name)) == Securable.Kind.TABLE
-        ? RequiredRights.toUse(id, Privilege.OWNER.bit())
+        ? RequiredRights.on(id, Privilege.OWNER.bit())
         : RequiredRights.CREATE;
   }
 
@@ -90,13 +96,18 @@ record OwnedObjects(Catalog catalog) {
         : toCreate(newName, true);
   }
 
-  /** Returns USAGE on the schema of each existing object outside public that a text names. */
-  RequiredRights toNameAllIn(String sql) throws SQLException {
+  /**
+   * Returns USAGE on the schema of each existing object outside public that a text names.
+   *
+   * @param created the name that the text defines, which is not looked up; or null
+   */
+  RequiredRights toNameAllIn(String sql, String created) throws SQLException {
     List<RequiredRights> all = new ArrayList<>();
     Words words = Words.of(sql);
     for (int i = 0; i < words.size(); i++) {
       String name = words.unquoted(i);
       if (words.tokens().get(i).isName()
+          && !SqlNames.same(name, created)
           && !QualifiedName.ofStored(name).isInPublic()
           && (catalog.schema().relation(name) != null
               || catalog.schema().relation(InternalTables.TYPE_VIEW_PREFIX + name) != null
