@@ -83,7 +83,7 @@ public sealed interface Need {
     }
   }
 
-  /** A limited user can reassign objects only if OWNER TO could give away each of them. */
+  /** As in PostgreSQL, reassigning routines and schemas needs what OWNER TO needs for them. */
   record ToReassign(String from, String to) implements Need {
     @Override
     public String denial(Rights rights, AccessList access) {
@@ -106,7 +106,9 @@ public sealed interface Need {
       }
       String schema = Securable.idOfSchema(Securable.schemaOf(id));
       boolean getsSchemaToo = access.ownerOf(schema).equals(from);
-      return getsSchemaToo ? null : new ToGive(to, schema).denial(rights, access);
+      return Securable.kindOf(id) != Securable.Kind.ROUTINE || getsSchemaToo
+          ? null
+          : new ToGive(to, schema).denial(rights, access);
     }
   }
 
