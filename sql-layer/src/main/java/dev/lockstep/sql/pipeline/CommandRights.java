@@ -212,8 +212,20 @@ final class CommandRights {
           objects.toAlter(comment.name().name());
       case Utility.Maintain maintain when maintain.tables().size() == 1 ->
           objects.toAlter(maintain.tables().getFirst().name());
+      case Utility.Plain plain when plain == Utility.Plain.COMMENT -> toComment(Words.of(sql));
       default -> CREATE;
     };
+  }
+
+  /** No comment is kept on a schema or a type, but only its owner may try. */
+  private RequiredRights toComment(Words words) throws SQLException {
+    if (words.are(2, "SCHEMA")) {
+      return toOwn(List.of(words.unquoted(3)));
+    }
+    String type = words.unquoted(3);
+    return words.isOneOf(2, "TYPE", "DOMAIN") && catalog.schema().types().contains(type)
+        ? RequiredRights.toUse(InternalTables.TYPE_VIEW_PREFIX + type, Privilege.OWNER.bit())
+        : NOTHING;
   }
 
   private RequiredRights toActFor(String written) {

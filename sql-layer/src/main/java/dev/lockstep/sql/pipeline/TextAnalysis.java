@@ -282,6 +282,10 @@ public final class TextAnalysis implements AutoCloseable {
   private static List<AnalyzedStatement> requiring(
       RequiredRights rights, List<AnalyzedStatement> steps, boolean includesGrants) {
     boolean writes = steps.stream().anyMatch(AnalyzedStatement::writes);
+    if (!writes && RequiredRights.CREATE.equals(rights)) {
+      // The statement names no object, and is ignored.
+      return steps;
+    }
     return steps.stream()
         .map(step ->
             rights != null && step.writes() == writes && (includesGrants || step.access() == null)
