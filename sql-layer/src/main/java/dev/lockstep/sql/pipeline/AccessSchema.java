@@ -273,7 +273,9 @@ final class AccessSchema implements AutoCloseable {
       return RequiredRights.SUPERUSER;
     }
     for (String sequence : sequences) {
-      tables.merge(sequence, Privilege.USAGE.bit(), (a, b) -> a | b);
+      if (!isOnlyDefault(sequence, program, written)) {
+        tables.merge(sequence, Privilege.USAGE.bit(), (a, b) -> a | b);
+      }
     }
     RequiredRights general = RequiredRights.NOTHING;
     for (String address : program.virtualTables()) {
@@ -327,6 +329,21 @@ final class AccessSchema implements AutoCloseable {
             .filter(token -> SqlNames.same(token.unquoted(shape.sql()), table))
             .count()
         == 1;
+  }
+
+  /** The translation of MERGE and of {@code SET c = DEFAULT} spells out a column's default. */
+  private boolean isOnlyDefault(String sequence, Program program, String written)
+      throws SQLException {
+    Set<String> explicit = NextValueFunction.calledBy(StatementShape.of(written));
+    if (explicit == null || explicit.contains(sequence)) {
+      return false;
+    }
+    return program.writtenRoots().stream()
+        .map(this::nameOf)
+        .map(compiler.mode().catalog().schema()::relation)
+        .filter(Objects::nonNull)
+        .map(table -> NextValueFunction.calledBy(StatementShape.of(table.stored().sql())))
+        .anyMatch(defaults -> defaults != null && defaults.contains(sequence));
   }
 
   private int changes(StatementShape shape) throws SQLException {
