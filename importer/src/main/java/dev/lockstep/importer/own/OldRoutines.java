@@ -1,11 +1,12 @@
 package dev.lockstep.importer.own;
 
 import dev.lockstep.importer.dumpformat.RoutineSignature;
+import dev.lockstep.jdbc.result.OwningConnection;
 import dev.lockstep.sql.catalog.OldPaths;
 import dev.lockstep.sql.catalog.SchemaObject;
-import dev.lockstep.sql.catalog.SearchPath;
 import dev.lockstep.sql.legacy.schema.RoutineView;
 import dev.lockstep.sql.legacy.schema.SchemaReader;
+import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineParser;
@@ -24,33 +25,21 @@ import java.util.List;
  * needs shows only when all objects exist, so each routine begins with its whole path.
  */
 final class OldRoutines {
-  /** The SQLSTATEs of a statement that has to wait for the upgrade of all nodes. */
-  private static final List<String> NEEDS_NEWER_FORMAT = List.of("0AL01", "55000");
-
   /** The routines that have got their whole path. */
   private final List<Routine> routines = new ArrayList<>();
-
-  /** Whether the cluster is known to accept every path. */
-  private boolean isUpgraded;
 
   /** Takes a CREATE FUNCTION or PROCEDURE that has just run. */
   void add(Words create, Connection connection) throws SQLException {
     Routine routine = parse(create.sql());
-    RoutineView stored = isUpgraded ? null : viewOf(routine, connection);
-    if (stored != null && stored.hasOldPath()) {
-      // The leader has an earlier release, so the upgrade will migrate the routine.
+    if (connection.unwrap(OwningConnection.class).client().agreedFormat(0)
+        >= FirstFormat.RELATIVE_PATHS) {
+      setPath(routine, OldPaths.whole(routine), connection);
+      routines.add(routine);
       return;
     }
-    List<String> path = OldPaths.whole(routine);
-    try {
-      setPath(routine, path, connection);
-      routines.add(routine);
-      isUpgraded |= SearchPath.isRelative(path);
-    } catch (SQLException e) {
-      if (stored == null || !NEEDS_NEWER_FORMAT.contains(String.valueOf(e.getSQLState()))) {
-        throw e;
-      }
-      // Store it as an earlier release does, which leaves the rest to the upgrade.
+    // Store it as an earlier release does, so that the end of the upgrade migrates it.
+    RoutineView stored = viewOf(routine, connection);
+    if (!stored.hasOldPath()) {
       OwnDumpImport.execute(
           connection,
           "DROP VIEW %s; %s"

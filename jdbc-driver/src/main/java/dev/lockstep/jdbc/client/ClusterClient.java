@@ -494,7 +494,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Returns the database's data format, or 0 if the leader is too old to tell this user. */
-  int agreedFormat(int timeoutMillis) throws SQLException {
+  public int agreedFormat(int timeoutMillis) throws SQLException {
     return Integer.parseInt(status(timeoutMillis, false).getOrDefault("format.agreed", "0"));
   }
 
