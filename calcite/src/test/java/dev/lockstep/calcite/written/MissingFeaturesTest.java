@@ -43,7 +43,6 @@ final class MissingFeaturesTest {
           DECLARE c CURSOR FOR SELECT 1                  | cursors exist only in routines; send
           SELECT * FROM t TABLESAMPLE SYSTEM (10)        | TABLESAMPLE is not supported; filter
           CREATE VIEW v AS SELECT 1 WITH CHECK OPTION    | WITH CHECK OPTION is not supported; use
-          SELECT has_database_privilege('shop', 'TEMP') | query lockstep.grants
           UPDATE t SET doc['a'] = '1'                    | jsonb_set()
           UPDATE t SET doc ['a'] = '1'                   | jsonb_set()
           SELECT concat('a', VARIADIC ARRAY['b'])        | VARIADIC is not supported

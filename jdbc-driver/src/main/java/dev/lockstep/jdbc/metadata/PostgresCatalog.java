@@ -19,12 +19,14 @@ import java.util.stream.Stream;
  * {@linkplain TableName#stored stored names}, except in patterns.
  *
  * <p>Names of tables are literals and not parameters, because the node then describes no others.
+ * The alias {@code lockstep_all} makes a view show the objects on which the user has no right too,
+ * as pgjdbc lists them.
  */
 final class PostgresCatalog {
   private static final String TABLES =
       """
       SELECT table_name, CASE table_type WHEN 'VIEW' THEN 'VIEW' ELSE 'TABLE' END, table_schema
-      FROM information_schema.tables
+      FROM information_schema.tables AS lockstep_all
       WHERE table_schema IN (%2$s) AND table_name LIKE %1$s
       """;
 
@@ -46,24 +48,24 @@ final class PostgresCatalog {
         coalesce('(' || CASE udt_name WHEN 'numeric' THEN numeric_precision || ',' || numeric_scale
           ELSE CAST(coalesce(character_maximum_length, datetime_precision) AS TEXT) END || ')', ''),
         is_nullable, column_default, is_identity, generation_expression, table_schema
-      FROM information_schema.%s
+      FROM information_schema.%s AS lockstep_all
       WHERE table_schema IN (%s) AND table_name LIKE %s AND column_name LIKE ? ORDER BY 11, 1, 3
       """;
 
   private static final String KEY_TYPES =
       "SELECT table_name, constraint_name, constraint_type, table_schema"
-          + " FROM information_schema.table_constraints WHERE %s";
+          + " FROM information_schema.table_constraints AS lockstep_all WHERE %s";
 
   private static final String KEY_COLUMNS =
       "SELECT table_name, constraint_name, column_name, table_schema"
-          + " FROM information_schema.key_column_usage"
+          + " FROM information_schema.key_column_usage AS lockstep_all"
           + " WHERE %s ORDER BY table_schema, table_name, constraint_name, ordinal_position";
 
   private static final String ROUTINES =
       """
       SELECT routine_name, specific_name, remarks, returns_set, type_udt_name, type_udt_schema,
         routine_schema
-      FROM information_schema.routines
+      FROM information_schema.routines AS lockstep_all
       WHERE routine_type = ? AND routine_name LIKE ? ORDER BY 7, 1, 2
       """;
 
@@ -71,7 +73,14 @@ final class PostgresCatalog {
       """
       SELECT specific_name, coalesce(parameter_name, '$' || ordinal_position), ordinal_position,
         parameter_mode, udt_name, udt_schema
-      FROM information_schema.parameters ORDER BY 1, 3
+      FROM information_schema.parameters AS lockstep_all ORDER BY 1, 3
+      """;
+
+  private static final String ACCESS_LISTS =
+      """
+      SELECT relname, nspname, relkind, pg_get_userbyid(relowner), relacl
+      FROM pg_catalog.pg_class JOIN pg_catalog.pg_namespace n ON n.oid = relnamespace
+      WHERE relkind IN ('r', 'v', 'm') AND nspname IN (%s) AND relname LIKE %s ORDER BY 2, 1
       """;
 
   /** Lists the schemas besides {@code public}, each of which is stored as a view. */
@@ -99,6 +108,9 @@ final class PostgresCatalog {
       return expression != null && expression.contains("nextval(");
     }
   }
+
+  /** The rights on a table or view. */
+  record Rights(String table, boolean isTable, List<PostgresPrivilege> granted) {}
 
   /** A primary, unique or foreign key. */
   record Key(String table, String name, String type, List<String> columns) {
@@ -141,7 +153,7 @@ final class PostgresCatalog {
     this.catalog = catalog;
     List<String> names =
         names(
-            "SELECT schema_name FROM information_schema.schemata"
+            "SELECT schema_name FROM information_schema.schemata AS lockstep_all"
                 + " WHERE schema_name NOT IN ('information_schema', 'pg_catalog') ORDER BY 1");
     Set<String> further = Set.copyOf(names.size() == 1 ? List.of() : names(FURTHER_SCHEMAS));
     this.schemas =
@@ -186,6 +198,16 @@ final class PostgresCatalog {
         .stream()
         .filter(relation -> types == null || types.contains(relation.type()))
         .toList();
+  }
+
+  List<Rights> rights(SelectedSchemas selected, String pattern) throws SQLException {
+    return catalog.query(
+        ACCESS_LISTS.formatted(literals(selected), literal(Catalog.pattern(pattern))),
+        row ->
+            new Rights(
+                stored(row, 2),
+                row.getString(3).equals("r"),
+                PostgresPrivilege.allIn(row.getArray(5), row.getString(4))));
   }
 
   /** Returns the names of the indexes of a table, or of all tables for null. */

@@ -195,6 +195,53 @@ public final class PostgresMetaData extends LockstepDatabaseMetaData {
   }
 
   @Override
+  public ResultSet getTablePrivileges(String catalog, String schema, String tables)
+      throws SQLException {
+    return rows(
+        ResultShape.TABLE_PRIVILEGES,
+        select(catalog, schema),
+        (in, rows) -> {
+          for (PostgresCatalog.Rights on : in.described().rights(in.schemas(), orAll(tables))) {
+            for (PostgresPrivilege each : on.granted()) {
+              rows.add(on.table(), each.owner(), each.grantee(), each.name(), each.grantable());
+            }
+          }
+        });
+  }
+
+  /** As in pgjdbc, each column of an ordinary table has all privileges on that table. */
+  @Override
+  public ResultSet getColumnPrivileges(String catalog, String schema, String table, String pattern)
+      throws SQLException {
+    String name = orAll(table) == null ? null : Catalog.exactly(table);
+    return rows(
+        ResultShape.COLUMN_PRIVILEGES,
+        selectByName(catalog, schema),
+        (in, rows) -> {
+          Map<String, List<String>> columns = new TreeMap<>();
+          for (PostgresCatalog.Column each :
+              in.described().columns(in.schemas(), name, orAll(pattern))) {
+            columns.computeIfAbsent(each.table(), key -> new ArrayList<>()).add(each.name());
+          }
+          for (PostgresCatalog.Rights on : in.described().rights(in.schemas(), name)) {
+            List<String> own =
+                on.isTable() ? columns.getOrDefault(on.table(), List.of()) : List.of();
+            for (String column : own.stream().sorted().toList()) {
+              for (PostgresPrivilege each : on.granted()) {
+                rows.add(
+                    on.table(),
+                    column,
+                    each.owner(),
+                    each.grantee(),
+                    each.name(),
+                    each.grantable());
+              }
+            }
+          }
+        });
+  }
+
+  @Override
   public ResultSet getPrimaryKeys(String catalog, String schema, String table) throws SQLException {
     return rows(
         ResultShape.PRIMARY_KEYS,

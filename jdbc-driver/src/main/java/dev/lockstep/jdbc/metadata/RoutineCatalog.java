@@ -10,15 +10,17 @@ public final class RoutineCatalog {
       SELECT routine_name, position, name, mode, type, default_value, specific_name FROM (
         SELECT routine_name, 0 AS position, 'returnValue' AS name, 'RESULT' AS mode,
           declared_data_type AS type, NULL AS default_value, specific_name
-        FROM information_schema.routines WHERE declared_data_type IS NOT NULL
+        FROM information_schema.routines AS lockstep_all WHERE declared_data_type IS NOT NULL
         UNION ALL
-        SELECT r.routine_name, p.ordinal_position,
-          coalesce(p.parameter_name, '$' || p.ordinal_position),
-          CASE WHEN r.returns_set = 'YES' AND p.parameter_mode = 'OUT' THEN 'COLUMN'
-            ELSE p.parameter_mode END,
-          p.declared_data_type, p.parameter_default, r.specific_name
-        FROM information_schema.routines r
-        JOIN information_schema.parameters p ON p.specific_name = r.specific_name) AS parameter
+        SELECT r.routine_name, ordinal_position,
+          coalesce(parameter_name, '$' || ordinal_position),
+          CASE WHEN r.returns_set = 'YES' AND parameter_mode = 'OUT' THEN 'COLUMN'
+            ELSE parameter_mode END,
+          declared_data_type, parameter_default, r.specific_name
+        FROM (SELECT routine_name, specific_name, returns_set
+          FROM information_schema.routines AS lockstep_all) AS r
+        JOIN information_schema.parameters AS lockstep_all
+          ON lockstep_all.specific_name = r.specific_name) AS parameter
       WHERE routine_name ILIKE ? ORDER BY 1, 7, 2
       """;
 

@@ -37,7 +37,11 @@ public final class ClientTraits {
 
   /** The analyzer for one search path, one role and one version of the rights. */
   private record Translating(
-      String searchPath, String role, AccessList access, StatementAnalyzer analyzer) {}
+      String searchPath,
+      String role,
+      AccessList access,
+      boolean hasOwners,
+      StatementAnalyzer analyzer) {}
 
   private final SessionUser user;
   private final ServedDatabase database;
@@ -79,7 +83,8 @@ public final class ClientTraits {
     String role = user.roleIn(session);
     ClientOptions options =
         ClientOptions.of(
-            session.get(SessionSettings.SEARCH_PATH), role == null ? user.name() : role);
+                session.get(SessionSettings.SEARCH_PATH), role == null ? user.name() : role)
+            .withOwners(hasOwners());
     if (role == null && !user.isLocal()) {
       return options;
     }
@@ -92,6 +97,10 @@ public final class ClientTraits {
           return access.knows(id) && !rights.has(Privilege.USAGE, id);
         })
         : options;
+  }
+
+  private boolean hasOwners() {
+    return database.replica().format() >= FirstFormat.OWNERS;
   }
 
   /** Returns the role that a request with these settings asks for, or null. */
@@ -150,10 +159,12 @@ public final class ClientTraits {
     Translating known = translating;
     if (known == null
         || known.access() != access
+        || known.hasOwners() != hasOwners()
         || !Objects.equals(path, known.searchPath())
         || !Objects.equals(role, known.role())) {
       ClientOptions options = optionsOf(first.settings().with(changed), access);
-      known = new Translating(path, role, access, database.analyzer().in(options));
+      known =
+          new Translating(path, role, access, options.hasOwners(), database.analyzer().in(options));
       translating = known;
     }
     return known.analyzer();
@@ -165,7 +176,7 @@ public final class ClientTraits {
         plan,
         maxRows,
         session(plan.settings()),
-        database.replica().format() >= FirstFormat.OWNERS,
+        hasOwners(),
         user.isLocal() || role(plan.settings()) != null);
   }
 

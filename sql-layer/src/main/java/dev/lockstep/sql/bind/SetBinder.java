@@ -8,6 +8,7 @@ import dev.lockstep.sql.bind.tree.Source;
 import dev.lockstep.sql.bind.tree.WholeRow;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.syntax.Detail;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -95,12 +96,15 @@ final class SetBinder {
     Map<String, Integer> numbers = new HashMap<>();
     for (Expression call : calls) {
       SetFunction function = Objects.requireNonNull(SetFunctions.find(call.name()));
+      if (call.detail() instanceof Detail.Field field) {
+        function = function.field(field.name());
+      }
       if (function.columns().size() > 1 || !canMove(call, select)) {
         throw expressions.located(
             Refusal.unsupported(call.name() + "() is not supported in this place; call it in FROM"),
             call.span());
       }
-      String key = keyOf(call);
+      String key = function.columns() + keyOf(call);
       Integer number = numbers.get(key);
       if (number == null) {
         number = add(function, call.operands());

@@ -16,12 +16,17 @@ import java.util.stream.Stream;
  * @param isLimited whether the user's rights depend on the object. Then each definition is
  *     translated alone, and with the rights that it needs
  * @param closedSchemas the names on the path that the user may not use, and that lookups skip
+ * @param hasOwners false while the cluster's log format is too old for owners
  */
 public record ClientOptions(
-    SearchPath searchPath, ZoneId definingZone, boolean isLimited, List<String> closedSchemas) {
+    SearchPath searchPath,
+    ZoneId definingZone,
+    boolean isLimited,
+    List<String> closedSchemas,
+    boolean hasOwners) {
   /** The options of a session in UTC that has only {@code public} on its search path. */
   public static final ClientOptions DEFAULT =
-      new ClientOptions(SearchPath.PUBLIC, null, false, List.of());
+      new ClientOptions(SearchPath.PUBLIC, null, false, List.of(), true);
 
   /**
    * Returns the options of a session in UTC.
@@ -40,6 +45,7 @@ public record ClientOptions(
             Stream.of(
                 definingZone,
                 isLimited,
+                hasOwners,
                 closedSchemas.stream().map(SqlNames::quoted).toList(),
                 searchPath.isOfRoutine(),
                 searchPath.user() == null,
@@ -50,21 +56,29 @@ public record ClientOptions(
   }
 
   public ClientOptions with(SearchPath other) {
-    return new ClientOptions(other, definingZone, isLimited, closedSchemas);
+    return new ClientOptions(other, definingZone, isLimited, closedSchemas, hasOwners);
   }
 
   public ClientOptions with(ZoneId other) {
-    return new ClientOptions(searchPath, other, isLimited, closedSchemas);
+    return new ClientOptions(searchPath, other, isLimited, closedSchemas, hasOwners);
+  }
+
+  public ClientOptions withOwners(boolean areKept) {
+    return new ClientOptions(searchPath, definingZone, isLimited, closedSchemas, areKept);
   }
 
   /** Returns these options for a limited user, given the test for a schema without USAGE. */
   public ClientOptions ofLimitedUser(Predicate<String> isClosed) {
     return new ClientOptions(
-        searchPath, definingZone, true, searchPath.expanded().stream().filter(isClosed).toList());
+        searchPath,
+        definingZone,
+        true,
+        searchPath.expanded().stream().filter(isClosed).toList(),
+        hasOwners);
   }
 
   /** Returns these options for code that runs with the rights of its owner. */
   ClientOptions ofOwner() {
-    return new ClientOptions(searchPath, definingZone, isLimited, List.of());
+    return new ClientOptions(searchPath, definingZone, isLimited, List.of(), hasOwners);
   }
 }

@@ -44,7 +44,7 @@ final class ConstantQueries implements AutoCloseable {
   private static final Pattern VARYING =
       Pattern.compile(
           "(?i)(sqlite|pragma)_\\w+|\\w*(random|currval|lastval|uuid_generate|uuidv)\\w*"
-              + "|current_(date|time|timestamp)");
+              + "|current_(date|time|timestamp)|lockstep_acl_\\w+");
 
   private final SchemaCopy empty;
   private int checks;
@@ -60,6 +60,7 @@ final class ConstantQueries implements AutoCloseable {
   RoleList useRolesOf(ScriptSchema schema) throws SQLException {
     empty.execute(AccessTable.DELETE_FROM);
     schema.copyRolesTo(empty.connection());
+    empty.beginStatement();
     return RoleList.read(empty.connection());
   }
 

@@ -63,6 +63,7 @@ final class SchemaCopy implements AutoCloseable {
   private final SQLiteConnection connection;
   private final List<Object[]> unlisted = new ArrayList<>();
   private int listed;
+  private final StatementContext context = new StatementContext();
   private ReplacedFunctions functions;
   private boolean impatient;
 
@@ -135,11 +136,10 @@ final class SchemaCopy implements AutoCloseable {
     SchemaCopy copy = new SchemaCopy(Connections.memory());
     try {
       if (ofANode) {
-        StatementContext context = new StatementContext();
-        context.begin(0, 0, 0);
+        copy.beginStatement();
         copy.functions =
             ReplacedFunctions.register(
-                copy.connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
+                copy.connection, copy.context, ReplacedFunctions.Session.OF_THE_CLIENT);
       }
       copy.load(source, condition, others);
       DatabaseName.copy(source, copy.connection);
@@ -148,6 +148,11 @@ final class SchemaCopy implements AutoCloseable {
       copy.close();
       throw failure;
     }
+  }
+
+  /** Makes the functions forget what they have read. */
+  void beginStatement() {
+    context.begin(0, 0, 0);
   }
 
   private void load(Connection source, String condition, List<String> others) throws SQLException {

@@ -27,6 +27,9 @@ public sealed interface Detail {
    */
   record Keywords(List<String> beforeOperands) implements Detail {}
 
+  /** The column that {@code (aclexplode(list)).grantee} takes from the rows of a call. */
+  record Field(String name) implements Detail {}
+
   /** The first argument of RAISE. */
   record Raise(Resolution resolution) implements Detail {}
 

@@ -422,7 +422,19 @@ final class ExpressionParser {
       QueryTree query = queries.subquery();
       return Expression.ofQuery(Form.SUBQUERY, tokens.since(start), query);
     }
-    return row(start);
+    Expression row = row(start);
+    // Tools select the fields of no other function, and composite values do not exist.
+    if (row.form() == Form.GROUP
+        && row.operand(0).isCallOf("aclexplode")
+        && row.operand(0).clauses().isEmpty()
+        && tokens.isExtended()
+        && tokens.accept(".")) {
+      Detail field = new Detail.Field(SqlNames.lower(tokens.name()));
+      Expression call = row.operand(0);
+      return Expression.of(Form.CALL, tokens.since(start), call.name(), call.operands())
+          .with(field);
+    }
+    return row;
   }
 
   private Expression row(int start) throws StatementException {

@@ -77,7 +77,9 @@ public final class Labels extends TreeWalker<RuntimeException> {
       return inner.name();
     }
     Expression value = output.expression();
-    if (isLookup(value)) {
+    if (value.detail() instanceof Detail.Field field) {
+      return field.name();
+    } else if (isLookup(value)) {
       boolean castsColumn = value.form() != Form.CALL && value.operand(0).form() == Form.COLUMN;
       return castsColumn ? value.operand(0).name() : SqlNames.lower(value.name());
     }

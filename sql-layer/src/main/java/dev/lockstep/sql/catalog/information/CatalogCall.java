@@ -17,17 +17,30 @@ import java.util.stream.Stream;
 record CatalogCall(Expression node, List<Bound> arguments, OidValues oids, DescribedSchema schema) {
   /** Returns the objects that the first argument can identify, or null if that is not known. */
   Collection<Oid> subjects() {
-    OidValues.Known known = oids.of(arguments.get(0));
+    return subjects(1);
+  }
+
+  private Collection<Oid> subjects(int argument) {
+    OidValues.Known known = oids.of(arguments.get(argument - 1));
     return known != null && known.isComplete() ? known.oids() : null;
   }
 
   /** Returns a description that may leave out the tables that the first argument cannot concern. */
   DescribedSchema concerned() throws SQLException {
+    return concerned(1);
+  }
+
+  /** Like {@link #concerned()}, for any argument. */
+  DescribedSchema concerned(int argument) throws SQLException {
+    Object literal = arguments.get(argument - 1).literal();
     Stream<Long> numbers;
-    if (arguments.get(0).literal() instanceof Long number) {
+    if (literal instanceof Long number) {
       numbers = Stream.of(number);
-    } else if (subjects() != null) {
-      numbers = subjects().stream().map(Oid::number);
+    } else if (literal instanceof String name
+        && ObjectLookup.relation(name, schema) instanceof Oid relation) {
+      numbers = Stream.of(relation.number());
+    } else if (subjects(argument) != null) {
+      numbers = subjects(argument).stream().map(Oid::number);
     } else {
       return schema;
     }

@@ -3,7 +3,9 @@ package dev.lockstep.sql.catalog.information;
 import dev.lockstep.sql.catalog.Namespace.Space;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.runtime.stored.ObjectNumbers;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -33,6 +35,9 @@ final class CatalogFunctions {
   /** Sizes and counts of scans differ between nodes, and Lockstep keeps none for an object. */
   private static final String NO_FIGURE = "CAST(" + NO_TEXT + " AS BIGINT)";
 
+  private static final String DEFAULT_ACL =
+      "CAST(CAST(%s(CAST(?1 AS TEXT), ?2) AS TEXT) AS TEXT[])".formatted(AccessFunctions.DEFAULT);
+
   private static final Map<String, Entry> ALL = new HashMap<>();
 
   static {
@@ -41,6 +46,12 @@ final class CatalogFunctions {
     add("_pg_datetime_precision", TypeFunctions::secondDigits, 2);
     add("_pg_numeric_precision", TypeFunctions::precision, 2);
     add("_pg_numeric_scale", TypeFunctions::scale, 2);
+    add("acldefault", call -> DEFAULT_ACL, 2);
+    add("has_any_column_privilege", PrivilegeFunctions::ofAnyColumn, 2, 3);
+    add("has_column_privilege", PrivilegeFunctions::ofColumn, 3, 4);
+    add("has_database_privilege", PrivilegeFunctions::ofDatabase, 2, 3);
+    add("has_function_privilege", PrivilegeFunctions::ofFunction, 2, 3);
+    add("has_sequence_privilege", PrivilegeFunctions::ofSequence, 2, 3);
     add("has_schema_privilege", PrivilegeFunctions::ofSchema, 2, 3);
     add("has_table_privilege", PrivilegeFunctions::ofTable, 2, 3);
     add("nameconcatoid", call -> "(?1 || '_' || ?2)", 2);
@@ -61,6 +72,7 @@ final class CatalogFunctions {
     add("pg_get_triggerdef", CatalogFunctions::trigger, 1, 2);
     add("pg_get_userbyid", CatalogFunctions::roleName, 1);
     add("pg_get_viewdef", CatalogFunctions::view, 1, 2);
+    add("pg_has_role", PrivilegeFunctions::ofRole, 2, 3);
     add("pg_identify_object", call -> call.text(2, Dependencies.identities(call.schema())), 3);
     add("pg_sequence_last_value", CatalogFunctions::lastValue, 1);
     add("pg_tablespace_location", call -> "substr(CAST(?1 AS TEXT), 1, 0)", 1);
@@ -200,11 +212,12 @@ final class CatalogFunctions {
     if (all.isEmpty()) {
       return NO_FIGURE;
     }
+    String denied = call.failure(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for sequence");
     StringBuilder sql =
         new StringBuilder("CAST(CASE " + call.number(1, all.stream().map(schema::oidOf).toList()));
     for (Sequence each : all) {
-      sql.append(
-          " WHEN %s THEN %s".formatted(schema.oidOf(each).number(), SequenceViews.lastValue(each)));
+      String value = SequenceViews.lastValue(each, schema, denied);
+      sql.append(" WHEN %s THEN %s".formatted(schema.oidOf(each).number(), value));
     }
     return sql + " END AS BIGINT)";
   }

@@ -32,6 +32,7 @@ final class CatalogViews {
     add("pg_roles", 12_000, schema -> RoleViews.roles());
     add("pg_user", 12_014, schema -> RoleViews.users());
     add("pg_auth_members", 1261, schema -> RoleViews.members());
+    add("pg_default_acl", 826, PrivilegeViews::defaults);
     add("pg_class", 1259, ClassViews::classes);
     add("pg_attribute", 1249, ClassViews::attributes);
     add("pg_attrdef", 2604, ClassViews::defaults);
@@ -68,8 +69,16 @@ final class CatalogViews {
           Map.entry("routines", schema -> new RoutineViews(schema).routines()),
           Map.entry("parameters", schema -> new RoutineViews(schema).parameters()),
           Map.entry("triggers", TriggerViews::triggers),
-          Map.entry("table_privileges", PrivilegeViews::tables),
-          Map.entry("routine_privileges", PrivilegeViews::routines),
+          Map.entry("enabled_roles", schema -> RoleViews.enabled()),
+          Map.entry("applicable_roles", schema -> RoleViews.applicable()),
+          Map.entry("table_privileges", schema -> new PrivilegeViews(schema, true).tables()),
+          Map.entry("role_table_grants", schema -> new PrivilegeViews(schema, false).tables()),
+          Map.entry("column_privileges", schema -> new PrivilegeViews(schema, true).columns()),
+          Map.entry("role_column_grants", schema -> new PrivilegeViews(schema, false).columns()),
+          Map.entry("routine_privileges", schema -> new PrivilegeViews(schema, true).routines()),
+          Map.entry("role_routine_grants", schema -> new PrivilegeViews(schema, false).routines()),
+          Map.entry("usage_privileges", schema -> new PrivilegeViews(schema, true).usage()),
+          Map.entry("role_usage_grants", schema -> new PrivilegeViews(schema, false).usage()),
           Map.entry("table_constraints", ConstraintViews::all),
           Map.entry("key_column_usage", ConstraintViews::keyColumns),
           Map.entry("referential_constraints", ConstraintViews::references),
@@ -85,6 +94,10 @@ final class CatalogViews {
           byName("materialized_view_columns", "table_name"),
           byName("table_constraints", "table_name"),
           byName("key_column_usage", "table_name"),
+          byName("table_privileges", "table_name"),
+          byName("role_table_grants", "table_name"),
+          byName("column_privileges", "table_name"),
+          byName("role_column_grants", "table_name"),
           byName("pg_tables", "tablename"),
           byName("pg_views", "viewname"),
           byName("pg_matviews", "matviewname"),

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.runtime.access.AclObject;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,21 +22,32 @@ final class ClassViews {
    * @param table null for an index or a sequence
    * @param method the access method of an index, otherwise {@link Oid#NONE}
    */
-  record Relation(String name, Oid oid, String kind, DescribedTable table, Oid method) {}
+  record Relation(
+      String name, Oid oid, String kind, DescribedTable table, Oid method, AclObject rights) {}
 
   private ClassViews() {}
 
   static List<Relation> relations(DescribedSchema schema) throws SQLException {
     List<Relation> all = new ArrayList<>();
     for (DescribedTable table : schema.tables()) {
-      all.add(new Relation(table.name(), table.oid(), table.kind(), table, Oid.NONE));
+      all.add(
+          new Relation(
+              table.name(), table.oid(), table.kind(), table, Oid.NONE, AclObjects.of(table)));
     }
     for (DescribedIndex index : DescribedIndex.all(schema)) {
-      all.add(new Relation(index.name(), index.oid(), "i", null, KeyViews.methodOf(index)));
+      all.add(
+          new Relation(
+              index.name(),
+              index.oid(),
+              "i",
+              null,
+              KeyViews.methodOf(index),
+              AclObjects.of(index)));
     }
     for (Sequence sequence : schema.catalog().sequences().all()) {
       String name = SqlNames.lower(sequence.name());
-      all.add(new Relation(name, schema.oidOf(sequence), "S", null, Oid.NONE));
+      all.add(
+          new Relation(name, schema.oidOf(sequence), "S", null, Oid.NONE, AclObjects.of(sequence)));
     }
     return all;
   }
@@ -48,6 +60,7 @@ final class ClassViews {
             .filter(DescribedConstraint::isCheck)
             .collect(Collectors.groupingBy(DescribedConstraint::table, Collectors.counting()));
     return new View<>(relations(schema))
+        .about(Relation::rights)
         .oid("oid", Relation::oid)
         .localName("relname", Relation::name)
         .oid("relnamespace", each -> schema.naming().namespaceOf(each.name()))
@@ -62,7 +75,7 @@ final class ClassViews {
         .always(-1, "reltuples")
         .always(0, "relpages")
         .always(false, "relrowsecurity", "relforcerowsecurity", "relhassubclass", "relisshared")
-        .always(Oid.OWNER, "relowner")
+        .owner("relowner", schema)
         .noOids("reltablespace", "reloftype", "reltoastrelid")
         .bool("relhasindex", each -> indexed.contains(each.table()))
         .bool("relhastriggers", each -> triggered.contains(each.table()))
@@ -70,7 +83,7 @@ final class ClassViews {
         .number("relchecks", each -> checks.getOrDefault(each.table(), 0L).intValue())
         .bool("relispopulated", each -> each.table() == null || each.table().isPopulated())
         .text("relreplident", each -> Set.of("r", "m").contains(each.kind()) ? "d" : "n")
-        .nulls("TEXT[]", "relacl")
+        .acl("relacl")
         .array("reloptions", "TEXT", each -> each.table() == null ? null : each.table().options())
         .nulls("TEXT", "relpartbound");
   }
@@ -92,9 +105,10 @@ final class ClassViews {
   static View<?> tables(DescribedSchema schema) throws SQLException {
     Set<DescribedTable> indexed = indexed(schema);
     return new View<>(schema.tables().stream().filter(table -> table.kind().equals("r")).toList())
+        .about(AclObjects::of)
         .schemaOf("schemaname", DescribedTable::name)
         .localName("tablename", DescribedTable::name)
-        .always(Oid.OWNER.name(), "tableowner")
+        .ownerName("tableowner", schema)
         .nulls("TEXT", "tablespace")
         .bool("hasindexes", indexed::contains)
         .always(false, "hasrules")
@@ -104,10 +118,11 @@ final class ClassViews {
 
   static View<?> views(DescribedSchema schema) {
     return new View<>(schema.views())
+        .about(AclObjects::of)
         .schemaOf("schemaname", DescribedTable::name)
         .localName("viewname", DescribedTable::name)
         .sql("definition", ClassViews::definition)
-        .always(Oid.OWNER.name(), "viewowner");
+        .ownerName("viewowner", schema);
   }
 
   static View<?> materializedViews(DescribedSchema schema) throws SQLException {
@@ -115,9 +130,10 @@ final class ClassViews {
         schema.tables().stream().filter(DescribedTable::isMaterialized).toList();
     Set<DescribedTable> indexed = views.isEmpty() ? Set.of() : indexed(schema);
     return new View<>(views)
+        .about(AclObjects::of)
         .schemaOf("schemaname", DescribedTable::name)
         .localName("matviewname", DescribedTable::name)
-        .always(Oid.OWNER.name(), "matviewowner")
+        .ownerName("matviewowner", schema)
         .nulls("TEXT", "tablespace")
         .bool("hasindexes", indexed::contains)
         .bool("ispopulated", DescribedTable::isPopulated)

@@ -19,6 +19,7 @@ final class ConstraintViews {
   static View<?> all(DescribedSchema schema) throws SQLException {
     return new View<>(
             schema.constraints().stream().filter(each -> each.exclusion() == null).toList())
+        .seenBy(Visibility.WRITERS, each -> AclObjects.of(each.table()))
         .name("constraint", DescribedConstraint::storedName)
         .name("table", each -> each.table().name())
         .text("constraint_type", DescribedConstraint::type)
@@ -30,6 +31,7 @@ final class ConstraintViews {
 
   static View<?> checks(DescribedSchema schema) throws SQLException {
     return new View<>(schema.constraints().stream().filter(DescribedConstraint::isCheck).toList())
+        .seenBy(Visibility.OWNERS, each -> AclObjects.of(each.table()))
         .name("constraint", DescribedConstraint::storedName)
         .sql("check_clause", each -> "((" + each.table().condition(each.name()) + "))");
   }
@@ -37,6 +39,7 @@ final class ConstraintViews {
   static View<?> references(DescribedSchema schema) throws SQLException {
     List<DescribedConstraint> all = schema.constraints();
     return new View<>(all.stream().filter(each -> each.foreignKey() != null).toList())
+        .seenBy(Visibility.WRITERS, each -> AclObjects.of(each.table()))
         .name("constraint", DescribedConstraint::storedName)
         .name(
             "unique_constraint",
@@ -53,6 +56,7 @@ final class ConstraintViews {
                 .filter(each -> !each.isCheck())
                 .flatMap(key -> uses(key, key.table(), key.columns()))
                 .toList())
+        .seenBy(Visibility.USERS_OF_COLUMNS, use -> AclObjects.of(use.table()))
         .name("constraint", use -> use.constraint().storedName())
         .name("table", use -> use.table().name())
         .text("column_name", Use::column)
@@ -75,6 +79,7 @@ final class ConstraintViews {
       }
     }
     return new View<>(uses)
+        .seenBy(Visibility.OWNERS, use -> AclObjects.of(use.table()))
         .name("table", use -> use.table().name())
         .text("column_name", Use::column)
         .name("constraint", use -> use.constraint().storedName());

@@ -22,19 +22,21 @@ final class DatabaseViews {
 
   static View<?> namespaces(DescribedSchema schema) {
     return new View<>(schema.naming().namespaces())
+        .about(namespace -> AclObjects.ofSchema(namespace, schema))
         .oid("oid", namespace -> namespace)
         .text("nspname", Naming::nameOf)
-        .always(Oid.OWNER, "nspowner")
-        .nulls("TEXT[]", "nspacl");
+        .owner("nspowner", schema)
+        .acl("nspacl");
   }
 
   static View<?> database(DescribedSchema schema) throws SQLException {
     Collation collation = schema.model().collations().ofDatabase();
     return new View<>(List.of(schema.databaseName()))
+        .about(name -> AclObjects.DATABASE)
         .oid("oid", DatabaseViews::oidOf)
         .text("datname", name -> name)
         .always(false, "datistemplate")
-        .always(Oid.OWNER, "datdba")
+        .owner("datdba", schema)
         .always(ENCODING, "encoding")
         .always(true, "datallowconn")
         .always(-1, "datconnlimit")
@@ -43,23 +45,36 @@ final class DatabaseViews {
         .always(SettingFunction.DEFAULTS.get("lc_collate"), "datcollate")
         .always(SettingFunction.DEFAULTS.get("lc_ctype"), "datctype")
         .text("daticulocale", name -> collation.isIcu() ? collation.locale() : null)
-        .nulls("TEXT[]", "datacl");
+        .acl("datacl");
   }
 
   private static Oid oidOf(String database) {
     return new Oid(NameNumbers.DATABASE.of(database), Sequence.spelled(database));
   }
 
-  /** Defines {@code pg_database_size}. Like {@code pg_database}, it knows only this database. */
+  /** Defines {@code pg_database_size}. */
   static String size(CatalogCall call) throws StatementException, SQLException {
+    return "CAST("
+        + ifThisOne(call, 1, "(SELECT size_bytes FROM lockstep.databases)")
+        + " AS BIGINT)";
+  }
+
+  /** Returns SQL that fails unless an argument identifies the only row of {@code pg_database}. */
+  static String ifThisOne(CatalogCall call, int argument, String value)
+      throws StatementException, SQLException {
     String name = call.schema().databaseName();
     String unknown =
         call.failure(
             SqlState.INVALID_CATALOG_NAME,
             "not the database of this connection; query lockstep.all_databases");
-    return ("CAST(CASE WHEN ?1 IS NULL THEN NULL WHEN CAST(?1 AS TEXT) = %s OR %s IS NOT NULL"
-            + " THEN (SELECT size_bytes FROM lockstep.databases) ELSE %s END AS BIGINT)")
-        .formatted(Words.string(name), call.text(1, Map.of(oidOf(name), name)), unknown);
+    return ("CASE WHEN ?%s IS NULL THEN NULL WHEN CAST(?%1$s AS TEXT) = %s OR %s IS NOT NULL"
+            + " THEN %s ELSE %s END")
+        .formatted(
+            argument,
+            Words.string(name),
+            call.text(argument, Map.of(oidOf(name), name)),
+            value,
+            unknown);
   }
 
   static View<?> tablespaces() {

@@ -71,6 +71,16 @@ final class DescribedSchema {
     return filter.equals(TableFilter.ALL) ? this : new DescribedSchema(catalog, filter);
   }
 
+  /** Whether the log's format has owners. Until then, the built-in one owns everything. */
+  boolean hasOwners() {
+    return catalog.options().hasOwners();
+  }
+
+  /** Whether the user's rights depend on the object. Otherwise no query needs to read them. */
+  boolean isForLimitedUser() {
+    return catalog.options().isLimited();
+  }
+
   boolean wants(String table) {
     return wanted.acceptsName(table);
   }

@@ -33,7 +33,6 @@ final class EmptyViews {
       pg_cast 2605 oid castsource casttarget castfunc castcontext:TEXT castmethod:TEXT
       pg_conversion 2607 oid conname:TEXT connamespace conowner conforencoding:INTEGER \
       contoencoding:INTEGER condefault:BOOLEAN
-      pg_default_acl 826 oid defaclrole defaclnamespace defaclobjtype:TEXT defaclacl:TEXT[]
       pg_event_trigger 3466 oid evtname:TEXT evtevent:TEXT evtowner evtfoid evtenabled:TEXT \
       evttags:TEXT[]
       pg_extension 3079 oid extnamespace extname:TEXT extversion:TEXT extowner \

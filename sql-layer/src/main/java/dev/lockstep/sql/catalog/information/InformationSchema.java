@@ -39,8 +39,15 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
   private static final Pattern MENTION =
       Pattern.compile(
           "(?i)pg_|reg(class|type|namespace|proc|role)|format_type|_description|(::|\\bAS\\s)\\s*oid|"
-              + "has_(table|schema)_privilege|"
+              + "has_\\w+_privilege|acldefault|"
               + NAME);
+
+  /**
+   * A view with this alias hides nothing. The driver needs that for the metadata that pgjdbc takes
+   * from {@code pg_catalog}, which is open to all. Older nodes accept the alias too.
+   */
+  private static final String LISTS_ALL = "lockstep_all";
+
   private static final Set<String> SEQUENCE_CALLS = Set.of("nextval", "currval", "setval");
 
   /** Where a query reads a view. */
@@ -112,11 +119,15 @@ public final class InformationSchema extends TreeWalker<RuntimeException> implem
           .at(table.span());
     }
     View<?> view = view(table);
-    Template query =
-        Paraphrases.renamed(
-            view.subquery(column -> needsAllColumns || names.contains(column), schema()), columns);
+    View.Use use = new View.Use(names, needsAllColumns, listsAll(table));
+    Template query = Paraphrases.renamed(view.subquery(use, schema()), columns);
     noteOids(view, query);
     return query;
+  }
+
+  private boolean listsAll(QueryTree.Named table) {
+    Place place = places.get(table);
+    return place != null && SqlNames.same(LISTS_ALL, place.join().name());
   }
 
   /** Lets {@link #oids} recognise the columns of OIDs in a view's query. */

@@ -54,7 +54,7 @@ final class Naming {
     return namespace(QualifiedName.ofStored(stored).schema());
   }
 
-  private Oid namespace(String schema) {
+  Oid namespace(String schema) {
     return byName.getOrDefault(schema, new Oid(0, Sequence.spelled(schema)));
   }
 

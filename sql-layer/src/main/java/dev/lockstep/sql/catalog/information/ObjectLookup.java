@@ -5,10 +5,10 @@ import dev.lockstep.sql.catalog.Namespace.Space;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.SchemaObject.Kind;
 import dev.lockstep.sql.catalog.information.OidValues.Known;
+import dev.lockstep.sql.runtime.compute.RaisedError;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.value.InvalidValueException;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.routine.Routine;
@@ -136,6 +136,29 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
     return ofText("?1", all);
   }
 
+  /**
+   * Returns the SQL for the number of the object that a function's argument identifies. A name that
+   * nothing has fails when the call is evaluated.
+   */
+  String number(String sql, Bound value, OidValues oids, DescribedSchema schema)
+      throws StatementException, SQLException {
+    if (value.literal() instanceof String written) {
+      Oid found = find(type, written, schema);
+      return found == null ? failure(sql) : OidForms.constant(found.number());
+    } else if (value.is(SqlType.Kind.INTEGER) || oids.of(value) != null) {
+      return oids.numberOf(sql, value, List.of());
+    }
+    Lookup numbers = new Lookup();
+    byKey(type, schema).forEach((key, oid) -> numbers.add(key, oid.number()));
+    String key = "lower(replace(CAST(" + sql + " AS TEXT), '\"', ''))";
+    return "coalesce(%s, CASE WHEN %s THEN CAST(%s AS TEXT) ELSE %s END)"
+        .formatted(
+            numbers.sql(type.isOfRoutines() ? "replace(" + key + ", ', ', ',')" : key),
+            OidForms.isDigits(sql),
+            sql,
+            failure(sql));
+  }
+
   private static String shown(String name) {
     return "coalesce(nullif(%s, '0'), CASE WHEN CAST(?1 AS TEXT) = '0' THEN '%s' END)"
         .formatted(name.equals("?1") ? "CAST(?1 AS TEXT)" : name, OidForms.NO_NAME);
@@ -225,9 +248,10 @@ record ObjectLookup(Expression node, Type type, boolean isArray) {
   /** Returns the SQL that fails unless a value is NULL. */
   private String failure(String value) {
     String error =
-        new InvalidValueException(type.missing.code(), "there is no such " + typeName()).encoded();
-    return "CASE WHEN CAST(%s AS TEXT) IS NOT NULL THEN CAST(lockstep_error(%s) AS TEXT) END"
-        .formatted(value, Words.string(error));
+        RaisedError.call(
+            Words.string(type.missing.code()), Words.string("there is no such " + typeName()));
+    return "CASE WHEN CAST(%s AS TEXT) IS NOT NULL THEN CAST(%s AS TEXT) END"
+        .formatted(value, error);
   }
 
   private String typeName() {

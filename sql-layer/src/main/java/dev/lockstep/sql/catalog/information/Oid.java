@@ -1,5 +1,6 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.runtime.access.AclItem;
 import dev.lockstep.sql.runtime.stored.NameNumbers;
 import dev.lockstep.sql.runtime.stored.ObjectNumbers;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +22,8 @@ record Oid(long number, String name) {
   /** Stands for no object. */
   static final Oid NONE = new Oid(0, "0");
 
-  /** Lockstep has no owners. PostgreSQL's role for whoever governs a database owns everything. */
-  static final Oid OWNER = new Oid(6171, "pg_database_owner");
+  /** Owns what no user has created. It is PostgreSQL's role for whoever governs a database. */
+  static final Oid OWNER = new Oid(AclItem.BUILT_IN_OID, AclItem.BUILT_IN_NAME);
 
   /** The offsets from an object's number. */
   static final int ROW_TYPE = 1;

@@ -1,132 +1,166 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.runtime.error.Refusal;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.runtime.access.AclObject;
+import dev.lockstep.sql.runtime.access.Privilege;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.syntax.text.QualifiedName;
-import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
+import dev.lockstep.sql.syntax.routine.Routine;
+import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.StringJoiner;
+import java.util.TreeSet;
 
 /**
- * Defines {@code has_table_privilege([user,] table, privileges)} and {@code has_schema_privilege}
- * by the system tables.
+ * Defines {@code has_table_privilege([role,] table, privileges)} and its like. The translation
+ * finds the object, and the {@link AccessFunctions} read the rights when the query runs.
  */
 final class PrivilegeFunctions {
-  /** The columns have names that cannot hide those in the arguments. */
-  private static final String USERS =
-      "(SELECT name AS lockstep_name, superuser AS lockstep_super, roles AS lockstep_roles"
-          + " FROM lockstep.users)";
 
-  private static final String GRANTS =
-      "(SELECT grantee AS lockstep_name, object AS lockstep_object, privileges AS lockstep_rights"
-          + " FROM lockstep.grants)";
+  /** The arguments that name a role and the client, for a question about the current user. */
+  static final String SELF = "current_user, session_user";
 
-  /**
-   * Takes the users, the grants, a user, a table's name in the grants, and a test of the rights.
-   */
-  private static final String IS_HELD =
-      """
-      EXISTS (WITH RECURSIVE lockstep_holder (lockstep_role) AS (SELECT 'public' UNION SELECT %3$s \
-      UNION SELECT lockstep_r.lockstep_name FROM lockstep_holder, %1$s AS lockstep_u, %1$s AS lockstep_r \
-      WHERE lockstep_u.lockstep_name = lockstep_role AND instr(', ' || lockstep_u.lockstep_roles || ', ', \
-      ', ' || lockstep_r.lockstep_name || ', ') > 0) \
-      SELECT 1 FROM lockstep_holder WHERE lockstep_role IN (SELECT lockstep_name FROM %1$s AS lockstep_u \
-      WHERE lockstep_super) OR lockstep_role IN (SELECT lockstep_name FROM %2$s AS lockstep_g \
-      WHERE instr(lockstep_rights, 'CREATE') > 0 OR (lockstep_object IN (%4$s) AND (%5$s))))\
-      """;
+  static final int ON_COLUMNS =
+      Privilege.maskOf(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.REFERENCES);
 
-  private PrivilegeFunctions() {}
+  private final CatalogCall call;
+
+  /** The number of the argument that names the object. */
+  private final int subject;
+
+  /** Takes the number of the arguments after the role. */
+  private PrivilegeFunctions(CatalogCall call, int following) {
+    this.call = call;
+    this.subject = call.arguments().size() - following + 1;
+  }
+
+  /** Takes SQL for a role and the client, for an {@link AclObject}'s key, and for a bit set. */
+  static String allows(String role, String object, String privileges) {
+    return "CAST(CAST(%s(%s, %s, %s) AS INTEGER) AS BOOLEAN)"
+        .formatted(AccessFunctions.ALLOWS, role, object, privileges);
+  }
+
+  /** Takes SQL for a role and the client, for another role, and for a list such as MEMBER. */
+  static String hasRole(String role, String other, String privileges) {
+    return "CAST(CAST(%s(%s, %s, %s) AS INTEGER) AS BOOLEAN)"
+        .formatted(AccessFunctions.HAS_ROLE, role, other, privileges);
+  }
+
+  static String ofRole(CatalogCall call) {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    return hasRole(asked.role(), "?" + asked.subject, asked.list());
+  }
 
   static String ofTable(CatalogCall call) throws StatementException, SQLException {
-    int count = call.arguments().size();
-    Map<Oid, String> own = new LinkedHashMap<>();
-    Map<Oid, String> all = new LinkedHashMap<>();
-    for (DescribedTable table : call.schema().tables()) {
-      String key = SqlNames.lower(table.name());
-      own.put(table.oid(), QualifiedName.inGrants(key));
-      all.put(table.oid(), PrivilegeViews.allTablesAround(key));
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    return asked.answer(asked.relation(), Securable.Kind.TABLE.privileges());
+  }
+
+  /** Rights on columns do not exist, so those on the table decide. */
+  static String ofAnyColumn(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    return asked.answer(asked.relation(), ON_COLUMNS);
+  }
+
+  static String ofColumn(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 3);
+    Lookup columns = new Lookup();
+    for (DescribedColumn column : call.concerned(asked.subject).columns()) {
+      String table = AclObjects.of(column.table()).key();
+      columns.add(column.position() + " " + table, table).add(column.name() + " " + table, table);
     }
-    String table = call.text(count - 1, own);
-    return definition(
-        call,
-        table,
-        call.failure(SqlState.UNDEFINED_TABLE, "no such table or view"),
-        IS_HELD.formatted(
-            USERS, GRANTS, user(call), table + ", " + call.text(count - 1, all), test(call)));
-  }
-
-  /** Takes SQL that is NULL if the object does not exist, the error for that, and the answer. */
-  private static String definition(
-      CatalogCall call, String object, String ifMissing, String isHeld) {
-    int count = call.arguments().size();
-    String isUnknown =
-        "%s NOT IN (SELECT lockstep_name FROM %s AS lockstep_u UNION SELECT 'public')"
-            .formatted(user(call), USERS);
-    // A session without a local user is that of an administrator, or of an open database.
-    String ifUnknown =
-        count == 2 ? "TRUE" : call.failure(SqlState.UNDEFINED_OBJECT, "no such user");
-    return ("CAST(CASE WHEN %s IS NULL OR ?%s IS NULL THEN NULL WHEN %s IS NULL THEN %s"
-            + " WHEN %s THEN %s ELSE %s END AS BOOLEAN)")
-        .formatted(user(call), count - 1, object, ifMissing, isUnknown, ifUnknown, isHeld);
-  }
-
-  /** Every user has USAGE, and CREATE holds for all schemas. */
-  static String ofSchema(CatalogCall call) throws StatementException, SQLException {
-    List<String> privileges = privileges(call, "USAGE|CREATE");
-    Map<Oid, String> names = new LinkedHashMap<>();
-    call.schema().naming().namespaces().forEach(each -> names.put(each, Naming.nameOf(each)));
-    int argument = call.arguments().size() - 1;
-    String schema =
-        "coalesce(%s, %s)"
+    String column = "CAST(?" + (asked.subject + 1) + " AS TEXT)";
+    String table = asked.relation();
+    return asked.answer(
+        "coalesce(%s, CASE WHEN NOT %s AND %s IS NOT NULL THEN CAST(%s AS TEXT) END)"
             .formatted(
-                Lookup.of(names.values(), name -> name, name -> name)
-                    .sql("CAST(?" + argument + " AS TEXT)"),
-                call.text(argument, names));
-    return definition(
-        call,
-        schema,
-        call.failure(SqlState.INVALID_SCHEMA_NAME, "no such schema"),
-        privileges.contains("USAGE")
-            ? "TRUE"
-            : IS_HELD.formatted(USERS, GRANTS, user(call), "NULL", "FALSE"));
+                columns.sql("(" + column + " || ' ' || " + table + ")"),
+                OidForms.isDigits("ltrim(" + column + ", '-')"),
+                table,
+                call.failure(SqlState.UNDEFINED_COLUMN, "no such column")),
+        ON_COLUMNS);
   }
 
-  private static String user(CatalogCall call) {
-    return call.arguments().size() == 2 ? "CAST(current_user AS TEXT)" : "CAST(?1 AS TEXT)";
+  static String ofSequence(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    Map<Long, AclObject> sequences = new HashMap<>();
+    for (Sequence each : call.schema().catalog().sequences().all()) {
+      sequences.put(call.schema().oidOf(each).number(), AclObjects.of(each));
+    }
+    String number = asked.number(ObjectLookup.Type.REGCLASS);
+    return asked.answer(
+        "coalesce(%s, CASE WHEN %s IS NOT NULL THEN CAST(%s AS TEXT) END)"
+            .formatted(
+                keyOf(sequences, number),
+                asked.relation(),
+                call.failure(SqlState.WRONG_OBJECT_TYPE, "not a sequence")),
+        Securable.Kind.SEQUENCE.privileges());
   }
 
-  /** Any of the listed privileges suffices. Those that no grant can give need CREATE. */
-  private static String test(CatalogCall call) throws StatementException {
-    StringJoiner tests = new StringJoiner(" OR ").add("FALSE");
-    for (String privilege :
-        privileges(call, "SELECT|INSERT|UPDATE|DELETE|TRUNCATE|REFERENCES|TRIGGER")) {
-      if (privilege.matches("SELECT|INSERT|UPDATE|DELETE")) {
-        tests.add("instr(lockstep_rights, '" + privilege + "') > 0");
-      }
+  static String ofFunction(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    Routines all = call.schema().catalog().routines();
+    Map<Long, AclObject> routines = new HashMap<>();
+    for (Routine each : all.all()) {
+      routines.put(call.schema().routines().oidOf(each).number(), AclObjects.of(each, all));
     }
-    return tests.toString();
+    return asked.answer(
+        keyOf(routines, asked.number(ObjectLookup.Type.REGPROCEDURE)), Privilege.EXECUTE.bit());
   }
 
-  /**
-   * Returns the privileges of the last argument in upper case, given a pattern of the valid ones.
-   */
-  private static List<String> privileges(CatalogCall call, String valid) throws StatementException {
-    if (!(call.arguments().get(call.arguments().size() - 1).literal() instanceof String list)) {
-      throw Refusal.unsupported(call.node().name() + "() needs its privileges as a literal");
+  static String ofSchema(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    Map<Long, AclObject> schemas = new HashMap<>();
+    for (Oid each : call.schema().naming().namespaces()) {
+      schemas.put(each.number(), AclObjects.ofSchema(each, call.schema()));
     }
-    List<String> privileges = new ArrayList<>();
-    for (String written : list.split(",", -1)) {
-      String privilege = SqlNames.upper(written.strip());
-      if (!privilege.matches("(" + valid + ")( WITH GRANT OPTION)?")) {
-        throw Refusal.of(SqlState.INVALID_PARAMETER_VALUE, "unrecognized privilege: " + written);
-      }
-      privileges.add(privilege);
+    return asked.answer(
+        keyOf(schemas, asked.number(ObjectLookup.Type.REGNAMESPACE)),
+        Securable.Kind.SCHEMA.privileges());
+  }
+
+  static String ofDatabase(CatalogCall call) throws StatementException, SQLException {
+    PrivilegeFunctions asked = new PrivilegeFunctions(call, 2);
+    return asked.answer(
+        DatabaseViews.ifThisOne(call, asked.subject, Words.string(AclObjects.DATABASE.key())),
+        Securable.Kind.DATABASE.privileges());
+  }
+
+  /** Returns the SQL for the key of the relation that the call names. */
+  private String relation() throws StatementException, SQLException {
+    Map<Long, AclObject> all = new HashMap<>();
+    CatalogViews.oids().forEach(view -> all.put(view.number(), AclObjects.BUILT_IN_VIEW));
+    for (ClassViews.Relation each : ClassViews.relations(call.concerned(subject))) {
+      all.put(each.oid().number(), each.rights());
     }
-    return privileges;
+    return keyOf(all, number(ObjectLookup.Type.REGCLASS));
+  }
+
+  private String number(ObjectLookup.Type type) throws StatementException, SQLException {
+    return new ObjectLookup(call.node(), type, false)
+        .number("?" + subject, call.arguments().get(subject - 1), call.oids(), call.schema());
+  }
+
+  /** As in PostgreSQL, a number that no object has gives NULL. */
+  private static String keyOf(Map<Long, AclObject> objects, String number) {
+    return Lookup.of(new TreeSet<>(objects.keySet()), oid -> oid, oid -> objects.get(oid).key())
+        .sql(number);
+  }
+
+  private String answer(String object, int valid) {
+    return allows(
+        role(), object, "%s(%s, %s)".formatted(AccessFunctions.PRIVILEGES, list(), valid));
+  }
+
+  private String role() {
+    return subject == 1 ? SELF : "?1, session_user";
+  }
+
+  private String list() {
+    return "CAST(?" + call.arguments().size() + " AS TEXT)";
   }
 }

@@ -1,99 +1,115 @@
 package dev.lockstep.sql.catalog.information;
 
-import dev.lockstep.sql.runtime.value.Json;
+import dev.lockstep.sql.catalog.Domain;
+import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.runtime.access.AclObject;
+import dev.lockstep.sql.runtime.access.Privilege;
+import dev.lockstep.sql.runtime.access.Securable;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.syntax.routine.Routine;
-import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
-import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
-/** The views about granted rights. They join the objects with {@code lockstep.grants}. */
+/** The views about granted rights. The objects are constants, and their rights are not. */
 final class PrivilegeViews {
-  /**
-   * A right that can be granted.
-   *
-   * @param stored the object's stored name
-   * @param specific a routine's specific name, or an empty text
-   * @param keys the values of {@code lockstep.grants.object} that give the right
-   */
-  private record Right(String stored, String privilege, String specific, List<String> keys) {
-    String json(Naming naming) {
-      QualifiedName name = QualifiedName.ofStored(stored);
-      return Stream.concat(
-              Stream.of(naming.schema(name.schema()), name.name(), privilege, specific),
-              keys.stream())
-          .map(Json::quoted)
-          .collect(Collectors.joining(",", "[", "]"));
+
+  /** Something that has a USAGE privilege, with its stored name. */
+  private record Usable(String name, String type, AclObject rights) {}
+
+  private final DescribedSchema schema;
+
+  /** The views whose names begin with {@code role_} leave out what others have given to PUBLIC. */
+  private final boolean withPublic;
+
+  PrivilegeViews(DescribedSchema schema, boolean withPublic) {
+    this.schema = schema;
+    this.withPublic = withPublic;
+  }
+
+  private static String field(int index) {
+    return "json_extract(" + View.PART + ", '$[" + index + "]')";
+  }
+
+  /** Returns a view with a row for each right that the current user may see. */
+  private <T> View<T> granted(List<T> objects, Function<T, AclObject> rights, int privileges) {
+    String names = "'" + Privilege.describe(privileges).replace(", ", "', '") + "'";
+    return new View<>(objects)
+        .about(rights)
+        .withRowFor(
+            "%s(%s, %s, %s)"
+                .formatted(
+                    AccessFunctions.GRANTED,
+                    PrivilegeFunctions.SELF,
+                    View.OBJECT,
+                    withPublic ? 1 : 0),
+            field(2) + " IN (" + names + ")")
+        .derived("grantor", "TEXT", field(0))
+        .derived("grantee", "TEXT", field(1));
+  }
+
+  private static <T> View<T> withPrivilege(View<T> view) {
+    return view.derived("privilege_type", "TEXT", field(2))
+        .derived("is_grantable", "TEXT", field(3));
+  }
+
+  View<?> tables() {
+    List<DescribedTable> tables =
+        schema.tables().stream().filter(table -> !table.isMaterialized()).toList();
+    return withPrivilege(
+            granted(tables, AclObjects::of, Securable.Kind.TABLE.privileges())
+                .name("table", DescribedTable::name))
+        .derived("with_hierarchy", "TEXT", "iif(" + field(2) + " = 'SELECT', 'YES', 'NO')");
+  }
+
+  View<?> columns() throws SQLException {
+    List<DescribedColumn> columns =
+        schema.columns().stream().filter(column -> !column.table().isMaterialized()).toList();
+    return withPrivilege(
+        granted(columns, column -> AclObjects.of(column.table()), PrivilegeFunctions.ON_COLUMNS)
+            .name("table", column -> column.table().name())
+            .text("column_name", DescribedColumn::name));
+  }
+
+  View<?> routines() throws SQLException {
+    Routines all = schema.catalog().routines();
+    return withPrivilege(
+        granted(all.all(), routine -> AclObjects.of(routine, all), Privilege.EXECUTE.bit())
+            .name("specific", new RoutineViews(schema)::specificName)
+            .name("routine", Routine::name));
+  }
+
+  View<?> usage() throws SQLException {
+    List<Usable> all = new ArrayList<>();
+    for (Domain each : schema.catalog().types().domains()) {
+      all.add(new Usable(each.name(), "DOMAIN", AclObjects.ofType(each.name())));
     }
-  }
-
-  private static final String GRANTED =
-      """
-      (SELECT r.value AS value, g.grantee AS holder FROM json_each(%s) AS r \
-      JOIN lockstep.grants AS g ON g.object IN (json_extract(r.value, '$[4]'), \
-      json_extract(r.value, '$[5]')) AND instr(g.privileges, json_extract(r.value, '$[2]')) > 0 \
-      UNION SELECT value, 'public' FROM json_each(%s))\
-      """;
-
-  private PrivilegeViews() {}
-
-  static View<?> tables(DescribedSchema schema) {
-    List<Right> rights = new ArrayList<>();
-    for (DescribedTable table : schema.tables()) {
-      String key = SqlNames.lower(table.name());
-      List<String> keys = List.of(QualifiedName.inGrants(key), allTablesAround(key));
-      Stream.of("SELECT", "INSERT", "UPDATE", "DELETE")
-          .forEach(privilege -> rights.add(new Right(table.name(), privilege, "", keys)));
+    for (Sequence each : schema.catalog().sequences().all()) {
+      all.add(new Usable(SqlNames.lower(each.name()), "SEQUENCE", AclObjects.of(each)));
     }
-    return granted(rights, List.of(), "table", schema);
+    return withPrivilege(
+        granted(all, Usable::rights, Privilege.USAGE.bit())
+            .name("object", Usable::name)
+            .text("object_type", Usable::type));
   }
 
-  /** Returns the object in {@code lockstep.grants} that covers a table's whole schema. */
-  static String allTablesAround(String stored) {
-    QualifiedName name = QualifiedName.ofStored(stored);
-    return name.isInPublic() ? "ALL TABLES" : "ALL TABLES IN SCHEMA " + name.schema();
-  }
-
-  static View<?> routines(DescribedSchema schema) throws SQLException {
-    List<Right> rights = new ArrayList<>();
-    List<Right> ofPublic = new ArrayList<>();
-    for (Routine routine : schema.catalog().routines().all()) {
-      String stored = SqlNames.lower(schema.catalog().routines().specificName(routine));
-      String key = "ROUTINE " + QualifiedName.inMessage(stored);
-      String specific = QualifiedName.localPart(new RoutineViews(schema).specificName(routine));
-      Right right = new Right(routine.name(), "EXECUTE", specific, List.of(key));
-      rights.add(right);
-      if (schema.catalog().routines().objectOf(routine).isEnabled()) {
-        ofPublic.add(right);
+  /** Defines {@code pg_default_acl}. */
+  static View<?> defaults(DescribedSchema schema) {
+    Lookup numbers = new Lookup().add("", 0);
+    for (Oid each : schema.naming().namespaces()) {
+      AclObject object = AclObjects.ofSchema(each, schema);
+      if (each.equals(schema.naming().namespace(Securable.nameOf(object.id())))) {
+        numbers.add(Securable.nameOf(object.id()), each.number());
       }
     }
-    return granted(rights, ofPublic, "routine", schema)
-        .database("specific_catalog", right -> right)
-        .computed("specific_schema", "TEXT", right -> "json_extract(value, '$[0]')")
-        .computed("specific_name", "TEXT", right -> "json_extract(value, '$[3]')");
-  }
-
-  private static String literal(List<Right> rights, DescribedSchema schema) {
-    return Words.string(
-        rights.stream()
-            .map(right -> right.json(schema.naming()))
-            .collect(Collectors.joining(",", "[", "]")));
-  }
-
-  /** Lists the holders of the rights. The definitions, and not the grants, give some to PUBLIC. */
-  private static View<String> granted(
-      List<Right> rights, List<Right> ofPublic, String prefix, DescribedSchema schema) {
-    return View.over(GRANTED.formatted(literal(rights, schema), literal(ofPublic, schema)))
-        .always(Oid.OWNER.name(), "grantor")
-        .computed("grantee", "TEXT", right -> "iif(holder = 'public', 'PUBLIC', holder)")
-        .database(prefix + "_catalog", right -> right)
-        .computed(prefix + "_schema", "TEXT", right -> "json_extract(value, '$[0]')")
-        .computed(prefix + "_name", "TEXT", right -> "json_extract(value, '$[1]')")
-        .computed("privilege_type", "TEXT", right -> "json_extract(value, '$[2]')")
-        .always("NO", "is_grantable");
+    return View.over("json_each(" + AccessFunctions.FOR_NEW + "())")
+        .computed("oid", "BIGINT", row -> RoleViews.field(0))
+        .computed("defaclrole", "BIGINT", row -> RoleViews.field(1))
+        .computed("defaclnamespace", "BIGINT", row -> numbers.sql(RoleViews.field(2)))
+        .computed("defaclobjtype", "TEXT", row -> RoleViews.field(3))
+        .computed("defaclacl", "TEXT[]", row -> "CAST(" + RoleViews.field(4) + " AS TEXT)");
   }
 }

@@ -15,13 +15,15 @@ final class RelationViews {
             Stream.concat(
                     Stream.of(Naming.INFORMATION_SCHEMA), all.subList(1, all.size() - 1).stream())
                 .toList())
+        .seenBy(Visibility.ALL_USERS, schema -> AclObjects.ofSchema(schema, described))
         .database("catalog_name", schema -> schema)
         .text("schema_name", Naming::nameOf)
-        .always(Oid.OWNER.name(), "schema_owner");
+        .ownerName("schema_owner", described);
   }
 
   static View<?> tables(DescribedSchema schema) {
     return new View<>(schema.tables().stream().filter(table -> !table.isMaterialized()).toList())
+        .seenBy(Visibility.ALL_USERS, AclObjects::of)
         .name("table", DescribedTable::name)
         .text("table_type", table -> table.isView() ? "VIEW" : "BASE TABLE")
         .flag("is_insertable_into", table -> !table.isView())
@@ -30,8 +32,9 @@ final class RelationViews {
 
   static View<?> views(DescribedSchema schema) {
     return new View<>(schema.views())
+        .seenBy(Visibility.ALL_USERS, AclObjects::of)
         .name("table", DescribedTable::name)
-        .sql("view_definition", DescribedTable::query)
+        .privateSql("view_definition", DescribedTable::query)
         .text("check_option", view -> "NONE")
         .flag("is_updatable", view -> false)
         .flag("is_insertable_into", view -> false);
@@ -43,6 +46,7 @@ final class RelationViews {
             schema.columns().stream()
                 .filter(column -> column.table().isMaterialized() == materialized)
                 .toList())
+        .seenBy(Visibility.USERS_OF_COLUMNS, column -> AclObjects.of(column.table()))
         .name("table", column -> column.table().name())
         .text("column_name", DescribedColumn::name)
         .number("ordinal_position", DescribedColumn::position)
@@ -71,6 +75,7 @@ final class RelationViews {
 
   static View<?> sequences(DescribedSchema schema) throws SQLException {
     return new View<>(schema.sequences())
+        .seenBy(Visibility.ALL_USERS, AclObjects::of)
         .name("sequence", sequence -> SqlNames.lower(sequence.name()))
         .text("data_type", sequence -> "bigint")
         .number("numeric_precision", sequence -> Long.SIZE)
@@ -90,6 +95,7 @@ final class RelationViews {
             schema.columns().stream()
                 .flatMap(column -> column.sources().stream().map(name -> new Use(column, name)))
                 .toList())
+        .seenBy(Visibility.OWNERS, use -> AclObjects.of(use.generated().table()))
         .name("table", use -> use.generated().table().name())
         .text("column_name", Use::source)
         .text("dependent_column", use -> use.generated().name());

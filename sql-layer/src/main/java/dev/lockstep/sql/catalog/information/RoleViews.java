@@ -14,6 +14,8 @@ final class RoleViews {
       "json_each(json_insert(%s(), '$.roles[#]', json_array(%s, '%s', 0, 0)), '$.roles')"
           .formatted(RolesFunction.NAME, Oid.OWNER.number(), Oid.OWNER.name());
 
+  private static final String MEMBERS = "json_each(" + RolesFunction.NAME + "(), '$.members')";
+
   private static final String NUMBER = field(0);
   private static final String NAME = field(1);
   private static final String IS_SUPERUSER = field(2);
@@ -21,7 +23,8 @@ final class RoleViews {
 
   private RoleViews() {}
 
-  private static String field(int index) {
+  /** Returns the SQL for an element of the array that {@code json_each} has in its row. */
+  static String field(int index) {
     return "json_extract(value, '$[" + index + "]')";
   }
 
@@ -55,11 +58,31 @@ final class RoleViews {
   }
 
   static View<?> members() {
-    return View.over("json_each(" + RolesFunction.NAME + "(), '$.members')")
+    return View.over(MEMBERS)
         .computed("roleid", "BIGINT", member -> field(0))
         .computed("member", "BIGINT", member -> field(1))
         .computed("grantor", "BIGINT", member -> String.valueOf(Oid.OWNER.number()))
         .always(false, "admin_option");
+  }
+
+  static View<?> enabled() {
+    return View.over(ROLES + " WHERE " + isEnabled(NAME))
+        .computed("role_name", "TEXT", role -> NAME);
+  }
+
+  /** Lists the memberships of the current user's roles. */
+  static View<?> applicable() {
+    String members =
+        "(SELECT %s AS lockstep_role, %s AS lockstep_member FROM %s) WHERE %s"
+            .formatted(field(0), field(1), MEMBERS, isEnabled("lockstep_member"));
+    return View.over(members)
+        .computed("grantee", "TEXT", member -> find("lockstep_member"))
+        .computed("role_name", "TEXT", member -> find("lockstep_role"))
+        .always("NO", "is_grantable");
+  }
+
+  private static String isEnabled(String role) {
+    return PrivilegeFunctions.hasRole(PrivilegeFunctions.SELF, role, "'USAGE'");
   }
 
   /** Returns the OID that a role of this name has, if it exists. */

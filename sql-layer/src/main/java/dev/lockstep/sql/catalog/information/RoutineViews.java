@@ -55,6 +55,7 @@ final class RoutineViews {
 
   View<?> pgProc() {
     return new View<>(routines.all())
+        .about(routine -> AclObjects.of(routine, routines))
         .oid("oid", described::oidOf)
         .localName("proname", Routine::name)
         .oid("pronamespace", routine -> schema.naming().namespaceOf(routine.name()))
@@ -66,7 +67,7 @@ final class RoutineViews {
         .oid("prorettype", routine -> described.oidOf(routine.returns()))
         .array("proargmodes", "TEXT", RoutineViews::modes)
         .sql("prosrc", Routine::source)
-        .always(Oid.OWNER, "proowner")
+        .owner("proowner", schema)
         .oid("prolang", routine -> routine.language() == Routine.Language.SQL ? SQL : PLPGSQL)
         .always(COST, "procost")
         .number("prorows", routine -> routine.returnsSet() ? ROWS : 0)
@@ -85,7 +86,8 @@ final class RoutineViews {
             "proargdefaults",
             routine -> defaults(routine).isEmpty() ? null : String.join(", ", defaults(routine)))
         .nulls("TEXT", "probin", "prosqlbody")
-        .nulls("TEXT[]", "proconfig", "proacl");
+        .nulls("TEXT[]", "proconfig")
+        .acl("proacl");
   }
 
   private static String letterOf(Enum<?> constant) {
@@ -117,6 +119,7 @@ final class RoutineViews {
 
   View<?> routines() {
     return new View<>(routines.all())
+        .seenBy(Visibility.ALL_USERS, routine -> AclObjects.of(routine, routines))
         .name("specific", this::specificName)
         .name("routine", Routine::name)
         .text("routine_type", routine -> routine.kind().name())
@@ -127,7 +130,7 @@ final class RoutineViews {
         .text(
             "routine_body",
             routine -> routine.language() == Routine.Language.SQL ? "SQL" : "EXTERNAL")
-        .sql("routine_definition", Routine::source)
+        .privateSql("routine_definition", Routine::source)
         .text("external_language", routine -> routine.language().name())
         .flag("is_deterministic", routine -> routine.volatility() == Routine.Volatility.IMMUTABLE)
         .text(
@@ -161,6 +164,7 @@ final class RoutineViews {
       }
     }
     return new View<>(all)
+        .seenBy(Visibility.ALL_USERS, each -> AclObjects.of(each.routine(), routines))
         .name("specific", each -> specificName(each.routine()))
         .number("ordinal_position", Parameter::position)
         .text(
@@ -170,7 +174,7 @@ final class RoutineViews {
         .text("data_type", each -> described.baseOf(each.declared().type()).name())
         .nulls("INTEGER", SIZES)
         .name("udt", each -> schema.types().udtName(described.baseOf(each.declared().type())))
-        .sql("parameter_default", each -> each.declared().defaultValue())
+        .privateSql("parameter_default", each -> each.declared().defaultValue())
         .text("declared_data_type", each -> described.declared(each.declared().type()));
   }
 }

@@ -1,7 +1,8 @@
 package dev.lockstep.sql.catalog.information;
 
 import dev.lockstep.sql.catalog.Sequence;
-import dev.lockstep.sql.runtime.stored.CounterUpdate;
+import dev.lockstep.sql.runtime.access.LastNumbers;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -30,8 +31,10 @@ final class SequenceViews {
 
   static View<?> sequences(DescribedSchema schema) throws SQLException {
     return new View<>(List.copyOf(schema.catalog().sequences().all()))
+        .about(AclObjects::of)
         .schemaOf("schemaname", Sequence::name)
         .localName("sequencename", sequence -> SqlNames.lower(sequence.name()))
+        .ownerName("sequenceowner", schema)
         .text("data_type", sequence -> "bigint")
         .computed("start_value", "BIGINT", SequenceViews::start)
         .computed("min_value", "BIGINT", SequenceViews::minimum)
@@ -39,8 +42,7 @@ final class SequenceViews {
         .computed("increment_by", "BIGINT", SequenceViews::increment)
         .bool("cycle", sequence -> sequence.limits().cycles())
         .computed("cache_size", "BIGINT", sequence -> "1")
-        .computed("last_value", "BIGINT", SequenceViews::lastValue)
-        .always(Oid.OWNER.name(), "sequenceowner");
+        .computed("last_value", "BIGINT", sequence -> lastValue(sequence, schema, "NULL"));
   }
 
   private static String start(Sequence sequence) {
@@ -69,13 +71,27 @@ final class SequenceViews {
         : "(SELECT max(increment_by) FROM main." + Words.name(sequence.name()) + ")";
   }
 
-  /** Returns the SQL for the last number that was taken, which is NULL before the first. */
-  static String lastValue(Sequence sequence) {
-    return sequence.isCounter()
-        ? "nullif(CAST(%s AS BIGINT), %s)"
-            .formatted(CounterUpdate.last(sequence.table()), sequence.start() - 1)
-        : "(SELECT max(next_val - increment_by) FROM main.%s WHERE next_val <> %s)"
-            .formatted(Words.name(sequence.name()), sequence.start());
+  /**
+   * Returns the SQL for the last number that was taken, which is NULL before the first. A limited
+   * user's query names no table, because it would then need the rights on all sequences.
+   *
+   * @param denied the SQL for a user who may not see the number
+   */
+  static String lastValue(Sequence sequence, DescribedSchema schema, String denied) {
+    if (!schema.isForLimitedUser()) {
+      return sequence.isCounter()
+          ? LastNumbers.ofCounter(sequence.table(), sequence.start())
+          : LastNumbers.ofSequence(sequence.name(), sequence.start());
+    }
+    String object = Words.string(AclObjects.of(sequence).key());
+    return "CAST(CASE WHEN %s THEN %s(%s, CAST('%s' AS BIGINT)) ELSE %s END AS BIGINT)"
+        .formatted(
+            PrivilegeFunctions.allows(
+                PrivilegeFunctions.SELF, object, String.valueOf(AccessFunctions.TO_SEE_NUMBER)),
+            AccessFunctions.LAST_VALUE,
+            object,
+            sequence.start(),
+            denied);
   }
 
   /**

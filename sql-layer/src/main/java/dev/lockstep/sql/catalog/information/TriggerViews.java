@@ -97,6 +97,7 @@ final class TriggerViews {
       }
     }
     return new View<>(all)
+        .seenBy(Visibility.WRITERS, each -> AclObjects.ofTable(each.trigger().table()))
         .database("trigger_catalog", each -> each)
         .schemaOf("trigger_schema", each -> each.trigger().table())
         .text("trigger_name", each -> each.trigger().name())
@@ -105,7 +106,7 @@ final class TriggerViews {
         .schemaOf("event_object_schema", each -> each.trigger().table())
         .localName("event_object_table", each -> each.trigger().table())
         .number("action_order", Firing::order)
-        .sql("action_condition", each -> each.trigger().when())
+        .privateSql("action_condition", each -> each.trigger().when())
         .sql("action_statement", each -> each.trigger().action())
         .text("action_orientation", each -> each.trigger().kind().level())
         .text("action_timing", each -> each.trigger().kind().when())

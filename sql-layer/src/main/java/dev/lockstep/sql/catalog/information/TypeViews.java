@@ -22,6 +22,7 @@ final class TypeViews {
             Optional.ofNullable(
                 type.kind().equals("d") ? schema.catalog().types().domain(type.name()) : null);
     return new View<>(types.all())
+        .about(AclObjects::of)
         .oid("oid", Type::oid)
         .text("typname", Type::localName)
         .oid("typnamespace", Type::namespace)
@@ -38,7 +39,7 @@ final class TypeViews {
         .number(
             "typtypmod", type -> domain.apply(type).map(each -> baseOf(each).modifier()).orElse(-1))
         .sql("typdefault", type -> domain.apply(type).map(Domain::defaultValue).orElse(null))
-        .always(Oid.OWNER, "typowner")
+        .owner("typowner", schema)
         .bool("typbyval", type -> List.of(1, 2, 4, 8).contains(type.bytes()))
         .bool("typispreferred", TypeViews::isPreferred)
         .always(true, "typisdefined")

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.catalog.information;
 
+import dev.lockstep.sql.runtime.access.AclObject;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.runtime.value.Json;
 import dev.lockstep.sql.syntax.text.QualifiedName;
 import dev.lockstep.sql.syntax.text.SqlNames;
@@ -10,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -30,8 +33,23 @@ final class View<T> {
     /** Parts of definitions, which may contain stored names. */
     DEFINITION,
     /** Expressions that the query computes. */
-    COMPUTED
+    COMPUTED,
+    /** Like {@link #COMPUTED}, with one expression for all rows. */
+    DERIVED,
+    /** A {@link #DERIVED} access control list. */
+    ACL,
+    /** Like {@link #DEFINITION}, but NULL unless the current user owns the row's object. */
+    PRIVATE
   }
+
+  /**
+   * How a statement reads a view.
+   *
+   * @param names those of all columns in the statement
+   * @param hasStar whether it may need other columns too
+   * @param listsAll whether it asks for the rows that its user would not see
+   */
+  record Use(Set<String> names, boolean hasStar, boolean listsAll) {}
 
   /** A column, with its type in SQL and the value for each row's number. */
   private record Column(String name, String type, Kind kind, IntFunction<?> value) {
@@ -46,11 +64,28 @@ final class View<T> {
    */
   private static final int UNINDEXED_ROWS_MAX = 50;
 
+  /** In the SQL for a view {@link #about} objects, stands for the key of the row's object. */
+  static final String OBJECT = "lockstep_object";
+
+  /** In the SQL for a view {@link #withRowFor} the elements of an array, stands for the element. */
+  static final String PART = "lockstep_part.value";
+
+  private static final String ROW = "lockstep_row";
+
   private final List<T> objects;
   private final List<Column> columns = new ArrayList<>();
 
   /** The rest of the query after FROM, if it finds the rows when it runs; or null. */
   private final String source;
+
+  /** The object of each row, or null. */
+  private IntFunction<AclObject> subjects;
+
+  /** Null if everybody sees all rows. */
+  private Visibility visibility;
+
+  /** What follows the constant rows in FROM, or nothing. */
+  private String parts = "";
 
   View(List<T> objects) {
     this(objects, null);
@@ -136,6 +171,53 @@ final class View<T> {
     return add(name, type, Kind.COMPUTED, expression);
   }
 
+  /** Adds a value that the query computes in the same way for each row. */
+  View<T> derived(String name, String type, String expression) {
+    return add(name, type, Kind.DERIVED, object -> expression);
+  }
+
+  /** Names the object whose owner and rights count for each row. */
+  View<T> about(Function<T, AclObject> subject) {
+    subjects = row -> subject.apply(objects.get(row));
+    return this;
+  }
+
+  /** Like {@link #about}, and hides the rows of other objects from a limited user. */
+  View<T> seenBy(Visibility who, Function<T, AclObject> subject) {
+    visibility = who;
+    return about(subject);
+  }
+
+  /** Repeats each row for those elements of a JSON array that meet a condition. */
+  View<T> withRowFor(String array, String condition) {
+    parts = ", json_each(%s) AS lockstep_part WHERE %s".formatted(array, condition);
+    return this;
+  }
+
+  /** Adds the OID of the object's owner. */
+  View<T> owner(String name, DescribedSchema schema) {
+    return schema.hasOwners()
+        ? derived(name, "BIGINT", AccessFunctions.OWNER_OID + "(" + OBJECT + ")")
+        : always(Oid.OWNER, name);
+  }
+
+  View<T> ownerName(String name, DescribedSchema schema) {
+    return schema.hasOwners()
+        ? derived(name, "TEXT", AccessFunctions.OWNER + "(" + OBJECT + ")")
+        : always(Oid.OWNER.name(), name);
+  }
+
+  /** Adds the object's access control list. */
+  View<T> acl(String name) {
+    String list = "CAST(" + AccessFunctions.ACL + "(" + OBJECT + ") AS TEXT)";
+    return add(name, "TEXT[]", Kind.ACL, object -> list);
+  }
+
+  /** Adds a part of a definition that only the object's owner sees. */
+  View<T> privateSql(String name, Function<T, String> value) {
+    return add(name, "TEXT", Kind.PRIVATE, value);
+  }
+
   View<T> flag(String name, Predicate<T> value) {
     return text(name, object -> value.test(object) ? "YES" : "NO");
   }
@@ -184,7 +266,7 @@ final class View<T> {
     return IntStream.range(0, objects.size()).mapToObj(column.value());
   }
 
-  /** Appends another view's rows. They have NULL in the columns that it lacks. */
+  /** Appends another view's rows, which everybody sees. They have NULL in the columns it lacks. */
   View<?> followedBy(View<?> other) {
     int own = objects.size();
     View<Integer> both =
@@ -197,6 +279,8 @@ final class View<T> {
           column.kind(),
           row -> row < own ? column.value().apply(row) : further.apply(row - own));
     }
+    both.subjects = row -> row < own ? subjects.apply(row) : AclObjects.BUILT_IN_VIEW;
+    both.visibility = visibility;
     return both;
   }
 
@@ -213,11 +297,19 @@ final class View<T> {
    * Returns the rows with the wanted columns. They travel as one JSON text, which is far cheaper to
    * translate than VALUES. A column with one value stays out of that text.
    */
-  String subquery(Predicate<String> wanted, DescribedSchema schema) throws SQLException {
+  String subquery(Use use, DescribedSchema schema) throws SQLException {
     String database = schema.databaseName();
     List<String> outputs = new ArrayList<>();
     List<List<String>> varying = new ArrayList<>();
-    for (Column column : columns.stream().filter(each -> wanted.test(each.name())).toList()) {
+    // The objects' keys come last, and only if they are needed.
+    String object = "json_extract(" + ROW + ".value, '$[#-1]')";
+    boolean filters =
+        visibility != null && !use.listsAll() && schema.isForLimitedUser() && schema.hasOwners();
+    boolean needsObjects = filters || !parts.isEmpty();
+    for (Column column :
+        columns.stream()
+            .filter(each -> use.hasStar() || use.names().contains(each.name()))
+            .toList()) {
       List<String> values =
           valuesOf(column)
               .map(value -> value == null ? null : shown(value, column.kind(), schema, database))
@@ -225,35 +317,56 @@ final class View<T> {
       String sql;
       if (values.stream().allMatch(Objects::isNull)) {
         sql = "NULL";
+      } else if (column.kind() == Kind.ACL
+          && !schema.hasOwners()
+          && !use.names().contains(column.name())) {
+        // The log does not take the function yet, and a star must stay usable in a write.
+        sql = "NULL";
+      } else if (column.kind() == Kind.DERIVED || column.kind() == Kind.ACL) {
+        sql = values.get(0).replace(OBJECT, object);
+        needsObjects = true;
       } else if (column.kind() == Kind.COMPUTED && source != null) {
         sql = values.get(0);
       } else if (column.kind() == Kind.COMPUTED) {
         sql =
             IntStream.range(0, values.size())
                 .mapToObj(i -> " WHEN " + i + " THEN " + values.get(i))
-                .collect(Collectors.joining("", "CASE key", " END"));
+                .collect(Collectors.joining("", "CASE " + ROW + ".key", " END"));
       } else if (values.stream().distinct().count() == 1) {
         sql = Words.string(values.get(0));
       } else {
-        sql = "json_extract(value, '$[" + varying.size() + "]')";
+        sql = "json_extract(" + ROW + ".value, '$[" + varying.size() + "]')";
         varying.add(values);
+      }
+      if (column.kind() == Kind.PRIVATE && filters) {
+        sql = "CASE WHEN %s THEN %s END".formatted(Visibility.OWNERS.sql(object), sql);
       }
       outputs.add("CAST(%s AS %s) AS %s".formatted(sql, column.storedType(), column.name()));
     }
-    return "(SELECT %s FROM %s%s)"
+    if (needsObjects) {
+      varying.add(
+          IntStream.range(0, objects.size()).mapToObj(subjects).map(AclObject::key).toList());
+    }
+    String from =
+        source != null
+            ? source
+            : "json_each(%s) AS %s%s"
+                .formatted(Words.string(rows(varying)), ROW, parts.replace(OBJECT, object));
+    return "(SELECT %s FROM %s%s%s)"
         .formatted(
             outputs.isEmpty() ? "1" : String.join(", ", outputs),
-            source == null ? "json_each(" + Words.string(rows(varying)) + ")" : source,
-            objects.size() > UNINDEXED_ROWS_MAX ? " LIMIT " + objects.size() : "");
+            from,
+            filters ? " WHERE " + visibility.sql(object) : "",
+            objects.size() > UNINDEXED_ROWS_MAX ? " LIMIT " + Integer.MAX_VALUE : "");
   }
 
   private static String shown(Object value, Kind kind, DescribedSchema schema, String database) {
     return switch (kind) {
-      case CONSTANT, COMPUTED -> value.toString();
+      case CONSTANT, COMPUTED, DERIVED, ACL -> value.toString();
       case OID -> String.valueOf(((Oid) value).number());
       case DATABASE -> database;
       case SCHEMA -> schema.naming().schema((String) value);
-      case DEFINITION -> schema.naming().inSql((String) value);
+      case DEFINITION, PRIVATE -> schema.naming().inSql((String) value);
     };
   }
 

@@ -126,9 +126,6 @@ public final class MissingFeatures {
               "this part of PostgreSQL's catalog is not supported; use information_schema"),
           new Advice("(unknown|no such) function: (" + ID_FUNCTION + ")\\b", TRANSACTION_IDS),
           new Advice("(unknown|no such) function: (" + XML_FUNCTION + ")\\b", XML),
-          new Advice(
-              "no such function: has_(database|sequence|function|column)_privilege\\b",
-              "of these functions, only those for tables and schemas exist; query lockstep.grants"),
           new Advice("no such table: jsonb_path_", JSONPATH),
           new Advice("cannot cast to the type jsonpath", JSONPATH),
           new Advice(

@@ -3,6 +3,7 @@ package dev.lockstep.sql.runtime.connection;
 import dev.lockstep.sql.facts.bytecode.Program;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.failure.SqlErrors;
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.runtime.function.ConflictFunction;
 import dev.lockstep.sql.runtime.function.CurrentValueFunctions;
 import dev.lockstep.sql.runtime.function.DateFunction;
@@ -477,6 +478,9 @@ public final class SqliteWriter implements InternalTables.Writer, ScriptConnecti
     }
     if (isDue.test(FirstFormat.RANGES)) {
       SkipsFunction.register(connection, context);
+    }
+    if (isDue.test(FirstFormat.OWNERS)) {
+      AccessFunctions.register(connection, context);
     }
     functionsFormat = format;
   }

@@ -73,6 +73,7 @@ public final class FunctionFamilies {
     formats.put(HeldValues.HOLD, FirstFormat.HELD_VALUES);
     formats.put(HeldValues.HELD, FirstFormat.HELD_VALUES);
     formats.put(RolesFunction.NAME, FirstFormat.ROLES);
+    AccessFunctions.NAMES.forEach(name -> formats.put(name, FirstFormat.OWNERS));
     formats.put(SettingFunction.NAME, FirstFormat.SESSION_SETTINGS);
     formats.put(SkipsFunction.NAME, FirstFormat.RANGES);
     formats.put(ForeignKeysFunction.NAME, FirstFormat.FOREIGN_KEYS_FUNCTION);

@@ -74,6 +74,7 @@ public final class ReplacedFunctions implements AutoCloseable {
         CurrentValueFunctions.register(connection, context);
         SerialKeyFunction.register(connection, context);
         RolesFunction.register(connection, context);
+        AccessFunctions.register(connection, context);
         SettingFunction.register(connection, context);
         HeldValues.register(connection, context);
         SkipsFunction.register(connection, context);

@@ -39,6 +39,7 @@ public final class StatementContext {
   private final CommandRandom random = new CommandRandom();
   private final Set<DateFunction> clockReaders = EnumSet.noneOf(DateFunction.class);
   private final HeldValues held = new HeldValues();
+  private final Map<Class<?>, Object> read = new HashMap<>();
   private RandomKey randomKey;
   private long clockMillis;
   private int clockMicros;
@@ -94,12 +95,14 @@ public final class StatementContext {
     this.statementNumber = statementNumber;
     keyOfStatement = null;
     held.clear();
+    read.clear();
     random.start(key, clockMillis, seed, statementNumber);
   }
 
   /** The parts of a program share a statement number, so each gets a seed of its own. */
   public void beginPart(long part) {
     held.clear();
+    read.clear();
     random.start(randomKey, clockMillis, seed ^ (part * 0xD1B54A32D192ED03L), statementNumber);
   }
 
@@ -318,6 +321,20 @@ public final class StatementContext {
    */
   public long capturedChanges() {
     return capturedChanges;
+  }
+
+  interface Reading<T> {
+    T get() throws SQLException;
+  }
+
+  /** Reads something that cannot change while a statement runs, once for all of its rows. */
+  <T> T readOnce(Class<T> type, Reading<T> reading) throws SQLException {
+    T value = type.cast(read.get(type));
+    if (value == null) {
+      value = reading.get();
+      read.put(type, value);
+    }
+    return value;
   }
 
   HeldValues held() {

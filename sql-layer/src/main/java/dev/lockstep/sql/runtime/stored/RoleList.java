@@ -68,7 +68,8 @@ public record RoleList(String json) {
     return NameNumbers.ROLE.of(row.getString(column));
   }
 
-  private static boolean hasTable(Connection connection) throws SQLException {
+  /** Whether a file has the {@link AccessTable}. */
+  public static boolean hasTable(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(

@@ -58,6 +58,18 @@ public record SetFunction(String name, List<String> columns, String query) {
     return new SetFunction(name, Stream.of(columns).map(Column::name).toList(), query.toString());
   }
 
+  /** Returns a function that has only one of these columns. */
+  public SetFunction field(String column) throws StatementException {
+    int number = columns.indexOf(column) + 1;
+    if (number == 0) {
+      throw Refusal.of(SqlState.UNDEFINED_COLUMN, name + "() has no column " + column);
+    }
+    return new SetFunction(
+        name,
+        List.of(column),
+        "SELECT c%s AS c1, ordinal FROM (%s) AS lockstep_fields".formatted(number, query));
+  }
+
   /** Returns the query for a call. */
   public String rows(List<String> arguments) throws StatementException {
     int count = arguments.size();

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.type.function;
 
+import dev.lockstep.sql.runtime.function.AccessFunctions;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -33,6 +34,14 @@ public final class SetFunctions {
               Stream.of(
                   new SetFunction("generate_series", List.of("generate_series"), SERIES),
                   subscripts("$1", 1),
+                  SetFunction.each(
+                      "aclexplode",
+                      AccessFunctions.EXPLODE + "(array_to_string($1, ' '))",
+                      SetFunction.column("grantor", "CAST(json_extract(value, '$[0]') AS BIGINT)"),
+                      SetFunction.column("grantee", "CAST(json_extract(value, '$[1]') AS BIGINT)"),
+                      SetFunction.column(
+                          "privilege_type", "CAST(json_extract(value, '$[2]') AS TEXT)"),
+                      SetFunction.column("is_grantable", "1 = 0")),
                   // A function of information_schema, with which tools list the keys of an index.
                   SetFunction.each(
                       "_pg_expandarray",

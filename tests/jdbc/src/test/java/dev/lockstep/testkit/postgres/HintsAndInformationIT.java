@@ -85,7 +85,8 @@ final class HintsAndInformationIT {
               value(
                   guest,
                   "SELECT table_name FROM information_schema.tables WHERE table_schema = 'public'"))
-          .isEqualTo("[item]");
+          .isEqualTo("[]");
+      assertThat(value(guest, "SELECT tablename FROM pg_tables")).isEqualTo("[item]");
       assertThat(value(guest, "SELECT name FROM information_schema.tables, item"))
           .isEqualTo("42501");
     }
