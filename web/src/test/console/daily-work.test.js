@@ -67,11 +67,11 @@ async function createUser(name, password) {
   await card(page, name).waitFor();
 }
 
-async function grant(label) {
+async function grant(label, shown = label) {
   await click(rights, "Grant rights");
   await dialog.getByLabel("On", { exact: true }).selectOption({ label });
   await confirm("Grant");
-  await see(rights, label);
+  await see(rights, shown);
 }
 
 async function revoke(label) {
@@ -198,17 +198,21 @@ test("a right is granted on the chosen object only, and revoked", async () => {
   await createUser(ODD, PASSWORD);
   const select = (table) => runAs(`${ODD}:${PASSWORD}`, `SELECT * FROM ${table}`);
   await grant("billing.invoice");
+  await assert.rejects(select("billing.invoice"), /42501/);
+  await runAs("boss:sesame", "GRANT USAGE ON SCHEMA billing TO PUBLIC");
   await select("billing.invoice");
   await assert.rejects(select("invoice"), /42501/);
   await revoke("billing.invoice");
   await assert.rejects(select("billing.invoice"), /42501/);
 
-  await grant("All tables in billing");
+  await grant("Existing tables in billing", "billing.unpaid");
   await grant("All tables in public");
   await revoke("All tables in public");
   await select("billing.invoice");
   await assert.rejects(select("invoice"), /42501/);
-  await revoke("All tables in billing");
+  for (const name of [ODD, "big", "invoice", "unpaid", "yearly", "changes"])
+    await revoke(`billing.${name}`);
+  await see(rights, "Nothing is granted");
 
   const others = [
     `billing.${ODD}`,
@@ -217,7 +221,10 @@ test("a right is granted on the chosen object only, and revoked", async () => {
     "billing.yearly",
     "billing.tax(integer)",
     "billing.tax(character varying, integer)",
+    "Schema billing",
+    "New tables in billing",
     "The database",
+    "Everything",
   ];
   for (const label of others) await grant(label);
   assert.equal((await rowsOf("Rights")).length, others.length);
@@ -255,11 +262,11 @@ test("a dot in a table's name is not taken for a schema", async () => {
   await runAs("boss:sesame", 'DROP TABLE "billing.invoice"');
 });
 
-test("all rights on a sequence can be revoked, also those of a table", async () => {
+test("all rights on a sequence can be revoked", async () => {
   await runAs("boss:sesame", `GRANT ALL ON billing.counter TO ${QUOTED}`);
   await openUser(ODD);
-  await revoke("INSERT");
-  await revoke("SELECT");
+  assert.deepEqual(await rowsOf("Rights"), ["billing.counter sequence SELECT UPDATE USAGE Revoke"]);
+  await revoke("billing.counter");
   await see(rights, "Nothing is granted");
 });
 
@@ -303,7 +310,7 @@ test("a role that is dropped and created again is shown", async () => {
   await confirm("Drop");
   await card(page, "ON").waitFor({ state: "detached" });
   await createUser("ON", "");
-  await grant("The database");
+  await grant("Everything");
   await page.goto(`${CONSOLE_URL}#/users?user=nobody`);
   await see(page, "There is no user or role nobody.");
 });
@@ -314,9 +321,11 @@ test("default privileges are shown and revoked", async () => {
     `ALTER DEFAULT PRIVILEGES GRANT USAGE ON SEQUENCES TO ${QUOTED}`,
     `ALTER DEFAULT PRIVILEGES IN SCHEMA billing GRANT SELECT ON TABLES TO ${QUOTED}`,
     `ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT INSERT ON TABLES TO ${QUOTED}`,
+    `ALTER DEFAULT PRIVILEGES FOR ROLE boss IN SCHEMA billing GRANT ALL ON ROUTINES TO ${QUOTED}`,
   );
   await openUser(ODD);
   await revoke("New sequences in any schema");
+  await revoke("New routines of boss in billing");
   await revoke("New tables in billing");
   await revoke("New tables in public");
   await see(rights, "Nothing is granted");
@@ -349,4 +358,43 @@ test("a user without rights can change only the own password", async () => {
   assert.deepEqual(await texts(page.getByRole("main").getByRole("button")), ["Set password"]);
   await visit(page, "Diagram");
   await see(page, "5 tables, 3 foreign keys");
+});
+
+test("an owner sees its objects, and can grant rights on only those", async () => {
+  await Promise.all([page.waitForEvent("load"), click(page, "Log out reader")]);
+  await logIn(page, "boss", "sesame");
+  await visit(page, "Users");
+  await openUser("clerks");
+  const labels = ["Schema unused", "billing.yearly", "billing.counter", "state", "rate(integer)"];
+  for (const label of labels) {
+    await click(card(page, "Owned objects"), "Make owner");
+    await dialog.getByLabel("Of", { exact: true }).selectOption({ label });
+    await confirm("Change owner");
+    await see(card(page, "Owned objects"), label);
+  }
+
+  await Promise.all([page.waitForEvent("load"), click(page, "Log out boss")]);
+  await logIn(page, "reader", "r");
+  await visit(page, "Users");
+  await card(page, "reader").waitFor();
+  assert.deepEqual(await rowsOf("Owned objects"), [
+    "Schema unused schema CREATE USAGE clerks",
+    "billing.counter sequence SELECT UPDATE USAGE clerks",
+    "billing.yearly materialized view SELECT INSERT UPDATE DELETE TRUNCATE REFERENCES TRIGGER clerks",
+    "state enum clerks",
+    "rate(integer) routine EXECUTE clerks",
+  ]);
+  await openUser("ON");
+  await click(rights, "Grant rights");
+  assert.deepEqual(await dialog.getByRole("option").allTextContents(), [
+    "Existing tables in unused",
+    "Existing sequences in unused",
+    "Schema unused",
+    "billing.counter",
+    "billing.yearly",
+    "rate(integer)",
+  ]);
+  await dialog.getByLabel("On", { exact: true }).selectOption({ label: "billing.yearly" });
+  await confirm("Grant");
+  await see(rights, "billing.yearly");
 });

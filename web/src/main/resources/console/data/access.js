@@ -1,15 +1,19 @@
 /** @file Reads users and their rights, and writes the statements that change them. */
 import {
-  distinctName,
-  keyOf,
-  listSchemas,
-  listTables,
-  qualifiedSql,
-  queryCatalog,
-  storedName,
-} from "./catalog.js";
-import { isStandardMode, query, quoteName, shownName } from "./database.js";
-import { listRoutines } from "./routines.js";
+  databaseTarget,
+  EVERYTHING,
+  existingAndNewObjects,
+  existingObjects,
+  newObjects,
+  routineTarget,
+  schemaTarget,
+  tableTarget,
+  typeTarget,
+} from "./access-targets.js";
+import { keyOf, listSchemas, listTables, listTypes, queryCatalog, storedName } from "./catalog.js";
+import { query, quoteName } from "./database.js";
+
+/** @import { Target } from "./access-targets.js" */
 
 /**
  * A user, a role, or PUBLIC.
@@ -21,35 +25,15 @@ import { listRoutines } from "./routines.js";
  * @property {string[]} memberOf
  */
 
-/**
- * Something on which rights can be granted.
- * @typedef {object} Target
- * @property {string} label
- * @property {string} kind
- * @property {string} clause what stands between the privileges and TO, with a leading space
- * @property {string} [prefix] what stands before GRANT or REVOKE, with a trailing space
- * @property {string[]} privileges that it can have
- * @property {string} [note] on what a grant covers
- */
-
 /** @typedef {{ grantee: string, target: Target, privileges: string[] }} Grant */
 /** @typedef {{ roles: Role[], targets: Target[], grants: Grant[] }} Access */
 
 /** The name of the role that everybody has. */
 export const PUBLIC = "public";
 
-const ON_TABLES = ["SELECT", "INSERT", "UPDATE", "DELETE"];
-const ON_SEQUENCES = ["USAGE", "SELECT", "UPDATE"];
-const ROUTINE = "ROUTINE ";
-
-/** @type {Target} */
-const DATABASE = {
-  label: "The database",
-  kind: "database",
-  clause: "",
-  privileges: ["CREATE"],
-  note: "CREATE allows DDL, and includes reading and writing every table.",
-};
+const ALL = /^ALL TABLES(?: IN SCHEMA ([^]*))?$/;
+const NEW = /^NEW (\w+)(?: IN SCHEMA ([^]*?))?(?: FOR ROLE ([^]*))?$/;
+const LOST = "LOST IN UPGRADE: ";
 
 /** @returns {Promise<Access>} */
 export async function loadAccess() {
@@ -80,143 +64,108 @@ async function loadRoles() {
   }));
 }
 
-/** Returns the routines as targets, and the grants on them. */
+/**
+ * Returns the routines as targets, and the grants on them. Unlike `lockstep.grants`, the catalog
+ * says which of several routines with one name is meant, and whether PUBLIC may call it.
+ */
 async function loadRoutineRights() {
-  if (!(await isStandardMode())) return { targets: [], grants: [] };
-  const [routines, rows] = await Promise.all([
-    query(`SELECT proname || '_' || CAST(p.oid AS BIGINT) AS id,
-        ${storedName("pronamespace", "proname")} AS name, oidvectortypes(proargtypes) AS types
-      FROM pg_catalog.pg_proc p ORDER BY 2, 3`),
-    // Unlike lockstep.grants, this view says which of several routines with one name is meant.
-    query("SELECT grantee, specific_name FROM information_schema.routine_privileges"),
+  const rows = await queryCatalog(`SELECT ${storedName("pronamespace", "proname")} AS name,
+      oidvectortypes(proargtypes) AS types,
+      pg_get_userbyid(proowner) AS owner, array_to_json(ARRAY(
+        SELECT CASE grantee WHEN 0 THEN '${PUBLIC}' ELSE pg_get_userbyid(grantee) END
+        FROM aclexplode(coalesce(proacl, acldefault('f', proowner))))) AS callers
+    FROM pg_catalog.pg_proc p ORDER BY 1, 2`);
+  const targets = rows.map(({ name, types, owner }) => ({ ...routineTarget(name, types), owner }));
+  /** @type {Grant[]} */
+  const grants = rows.flatMap(({ callers }, i) =>
+    JSON.parse(callers).map((/** @type {string} */ grantee) => ({
+      grantee,
+      target: targets[i],
+      privileges: ["EXECUTE"],
+    })),
+  );
+  return { targets, grants };
+}
+
+/** Returns the objects other than routines, by their names in `lockstep.grants`. */
+async function loadObjects() {
+  const [[database], schemas, tables, types] = await Promise.all([
+    query("SELECT name FROM lockstep.databases"),
+    listSchemas(),
+    listTables(),
+    listTypes(),
   ]);
-  const byId = new Map(routines.map(({ id, name, types }) => [id, routineTarget(name, types)]));
-  const grants = rows.flatMap(({ grantee, specific_name }) => {
-    const target = byId.get(specific_name);
-    const holder = grantee === "PUBLIC" ? PUBLIC : grantee;
-    return target ? [{ grantee: holder, target, privileges: ["EXECUTE"] }] : [];
-  });
-  return { targets: [...byId.values()], grants };
+  const objects = new Map([["DATABASE", databaseTarget(database.name)]]);
+  for (const name of schemas) objects.set(`SCHEMA ${keyOf(name)}`, schemaTarget(name));
+  for (const { name, kind } of tables) {
+    const target = tableTarget(name, kind);
+    objects.set(keyOf(target.label), target);
+  }
+  for (const { name, kind } of types) {
+    const target = typeTarget(name, kind);
+    objects.set(`TYPE ${keyOf(target.label)}`, target);
+  }
+  return { schemas, objects };
 }
 
 async function loadRights() {
-  const [schemas, tables, routines, onRoutines, rows] = await Promise.all([
-    listSchemas(),
-    listTables(),
-    listRoutines(),
+  const [{ schemas, objects }, onRoutines, rows] = await Promise.all([
+    loadObjects(),
     loadRoutineRights(),
     query("SELECT grantee, object, privileges FROM lockstep.grants"),
   ]);
-  const onTables = tables.map(({ name, kind }) => tableTarget(name, kind));
-  const grants = rows
-    .filter(({ object }) => !routines.some(({ name }) => ROUTINE + shownName(name) === object))
-    .flatMap(({ grantee, object, privileges }) => {
-      const held = privileges.split(", ");
-      const targets = targetsNamed(object, onTables);
-      return targets.map((target) => ({
-        grantee,
-        target,
-        privileges: held.filter((each) => targets.length === 1 || target.privileges.includes(each)),
-      }));
-    })
-    .filter(({ privileges }) => privileges.length > 0);
+  /** @type {Grant[]} */
+  const grants = [];
+  for (const { grantee, object, privileges } of rows) {
+    const held = privileges.split(", ").filter((each) => each !== "OWNER");
+    const known = objects.get(object);
+    if (known && privileges.includes("OWNER")) known.owner = grantee;
+    const targets = known ? [known] : otherTargets(object);
+    for (const target of targets) {
+      const own = held.filter((each) => targets.length === 1 || target.privileges.includes(each));
+      if (own.length > 0) grants.push({ grantee, target, privileges: own });
+    }
+  }
+  const inSchemas = schemas.flatMap((schema) =>
+    ["TABLES", "SEQUENCES"].flatMap((word) => [
+      { ...existingObjects(word, schema), owner: objects.get(`SCHEMA ${keyOf(schema)}`)?.owner },
+      newObjects(word, schema),
+    ]),
+  );
   return {
-    targets: [...schemas.map(allTables), DATABASE, ...onTables, ...onRoutines.targets],
+    targets: [
+      existingAndNewObjects("TABLES", "public"),
+      ...inSchemas,
+      ...objects.values(),
+      ...onRoutines.targets,
+      EVERYTHING,
+    ],
     grants: [...grants, ...onRoutines.grants],
   };
 }
 
 /**
- * Returns what the column `object` of `lockstep.grants` stands for.
+ * Returns what the column `object` of `lockstep.grants` stands for, if that is no listed object.
+ * Routines have their own query, and the parts of other objects follow those.
  * @param {string} object
- * @param {Target[]} tables
  * @returns {Target[]}
  */
-function targetsNamed(object, tables) {
-  const [all, schema = "public"] = /^ALL TABLES(?: IN SCHEMA ([^]*))?$/.exec(object) ?? [];
-  if (all) return [DATABASE, allTables(schema), allSequences(schema)];
-  const [, future, within] = /^NEW (TABLES|SEQUENCES)(?: IN SCHEMA ([^]*))?$/.exec(object) ?? [];
-  if (future) return [futureObjects(future, within)];
-  const existing = tables.find(({ label }) => keyOf(label) === object);
-  if (existing?.kind === "sequence") {
-    // A grant that calls the sequence a table can give more, and must be revoked in the same way.
-    const clause = existing.clause.replace("SEQUENCE", "TABLE");
-    return [existing, { ...existing, clause, privileges: ["INSERT", "DELETE"] }];
+function otherTargets(object) {
+  const [all, schema = "public"] = ALL.exec(object) ?? [];
+  if (all) {
+    return [
+      EVERYTHING,
+      ...["TABLES", "SEQUENCES"].map((word) => existingAndNewObjects(word, schema)),
+    ];
   }
-  if (existing) return [existing];
-  // Rights belong to names, so they outlast their objects.
-  return [{ label: object.replace(ROUTINE, ""), kind: "dropped", clause: "", privileges: [] }];
-}
-
-/**
- * @param {string} schema
- * @returns {Target}
- */
-function allTables(schema) {
-  return {
-    label: `All tables in ${schema}`,
-    kind: "schema",
-    clause: ` ON ALL TABLES IN SCHEMA ${quoteName(schema)}`,
-    privileges: ON_TABLES,
-    note: "This covers each table and view of the schema, including future ones.",
-  };
-}
-
-/**
- * @param {string} schema
- * @returns {Target}
- */
-function allSequences(schema) {
-  return {
-    label: `All sequences in ${schema}`,
-    kind: "schema",
-    clause: ` ON ALL SEQUENCES IN SCHEMA ${quoteName(schema)}`,
-    privileges: ["USAGE"],
-  };
-}
-
-/**
- * @param {string} objects TABLES or SEQUENCES
- * @param {string | undefined} schema undefined for every schema
- * @returns {Target}
- */
-function futureObjects(objects, schema) {
-  return {
-    label: `New ${objects.toLowerCase()} in ${schema ?? "any schema"}`,
-    kind: "default",
-    prefix: `ALTER DEFAULT PRIVILEGES ${schema ? `IN SCHEMA ${quoteName(schema)} ` : ""}`,
-    clause: ` ON ${objects}`,
-    privileges: objects === "TABLES" ? ON_TABLES : ON_SEQUENCES,
-  };
-}
-
-/**
- * @param {string} name
- * @param {string} kind
- * @returns {Target}
- */
-function tableTarget(name, kind) {
-  const isSequence = kind === "sequence";
-  return {
-    label: distinctName(name),
-    kind,
-    clause: ` ON ${isSequence ? "SEQUENCE" : "TABLE"} ${qualifiedSql(name)}`,
-    privileges: isSequence ? ON_SEQUENCES : ON_TABLES,
-  };
-}
-
-/**
- * @param {string} name
- * @param {string} types
- * @returns {Target}
- */
-function routineTarget(name, types) {
-  return {
-    label: `${shownName(name)}(${types})`,
-    kind: "routine",
-    clause: ` ON ROUTINE ${qualifiedSql(name)}(${types})`,
-    privileges: ["EXECUTE"],
-  };
+  const [, word, within, creator] = NEW.exec(object) ?? [];
+  if (word) return [newObjects(word, within, creator)];
+  if (object.startsWith(LOST)) {
+    return [
+      { label: object.slice(LOST.length), kind: "lost in upgrade", clause: "", privileges: [] },
+    ];
+  }
+  return object.startsWith("sqlite_") ? [tableTarget(object, "internal")] : [];
 }
 
 /**
@@ -244,12 +193,23 @@ export function passwordSql(password) {
 
 /** @param {Grant} grant */
 export function grantSql({ grantee, target, privileges }) {
-  return `${target.prefix ?? ""}GRANT ${privileges.join(", ")}${target.clause} TO ${roleSql(grantee)}`;
+  const clause = target.grantClause ?? target.clause;
+  return `${target.prefix ?? ""}GRANT ${privileges.join(", ")}${clause} TO ${roleSql(grantee)}`;
 }
 
 /** @param {Grant} grant */
 export function revokeSql({ grantee, target, privileges }) {
-  return `${target.prefix ?? ""}REVOKE ${privileges.join(", ")}${target.clause} FROM ${roleSql(grantee)}`;
+  // FOLLOW is what SELECT on all tables gives on a feed, and it ends with SELECT.
+  const words = [...new Set(privileges.map((each) => (each === "FOLLOW" ? "SELECT" : each)))];
+  return `${target.prefix ?? ""}REVOKE ${words.join(", ")}${target.clause} FROM ${roleSql(grantee)}`;
+}
+
+/**
+ * @param {Target} target
+ * @param {string} owner
+ */
+export function ownerSql({ object }, owner) {
+  return `ALTER ${object} OWNER TO ${roleSql(owner)}`;
 }
 
 /** @param {string} sql */

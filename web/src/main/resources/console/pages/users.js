@@ -1,11 +1,13 @@
 /** @file Users, roles and their rights. The page offers what the user may do; the node decides. */
 import { effectiveRoles, loadAccess, PUBLIC } from "../data/access.js";
+import { EVERYTHING } from "../data/access-targets.js";
 import { currentSession } from "../data/api.js";
 import {
   createUser,
   dropUser,
   grantRights,
   grantRole,
+  makeOwner,
   revokeRights,
   revokeRole,
   roleLabel,
@@ -15,7 +17,8 @@ import { h } from "../ui/dom.js";
 import { objectList } from "../ui/object-list.js";
 import { badge, button, card, errorNotice, manualLink, placeholder, table } from "../ui/widgets.js";
 
-/** @import { Access, Role } from "../data/access.js" */
+/** @import { Access, Grant, Role } from "../data/access.js" */
+/** @import { Target } from "../data/access-targets.js" */
 
 /**
  * What the cards of the chosen role need.
@@ -23,7 +26,7 @@ import { badge, button, card, errorNotice, manualLink, placeholder, table } from
  * @property {Access} access
  * @property {Role} role
  * @property {boolean} mayAdminister whether the console's user may change users and roles
- * @property {boolean} mayGrant whether that user may change rights on tables and routines
+ * @property {(target: Target) => boolean} mayChange whether that user may change rights on it
  * @property {(change: Promise<unknown>) => Promise<void>} showAfter shows the state after a dialog
  */
 
@@ -47,20 +50,21 @@ export async function usersPage(root, signal, parameters) {
     const own = effectiveRoles(user, roles);
     // An administrator of the first database has no entry in the others.
     const mayAdminister = own[0].name !== user || own.some(({ isSuperuser }) => isSuperuser);
-    const mayGrant =
-      mayAdminister ||
-      grants.some(
-        ({ grantee, target }) =>
-          target.kind === "database" && own.some(({ name }) => name === grantee),
-      );
-    const view = { access, role, mayAdminister, mayGrant, showAfter };
+    /** @param {string} [role] */
+    const has = (role) => own.some(({ name }) => name === role);
+    const ownsAll =
+      mayAdminister || grants.some(({ grantee, target }) => target === EVERYTHING && has(grantee));
+    /** @type {View["mayChange"]} */
+    const mayChange = (target) =>
+      target === EVERYTHING ? mayAdminister : ownsAll || has(target.owner);
+    const view = { access, role, mayAdminister, mayChange, showAfter };
     root.replaceChildren(
       h(
         "div.list-and-details",
         roleList(view, isMissing ? undefined : role),
         isMissing
           ? card({ title: "Not found" }, placeholder(`There is no user or role ${wanted}.`))
-          : h("div.stack", roleCard(view), rightsCard(view), membersCard(view)),
+          : h("div.stack", roleCard(view), rightsCard(view), ownedCard(view), membersCard(view)),
       ),
     );
   }
@@ -154,51 +158,99 @@ function roleCard({ access, role, mayAdminister, showAfter }) {
   );
 }
 
+/**
+ * Whether a grant is one that PUBLIC has on most objects of its kind. Only its own page lists those.
+ * @param {Grant} grant
+ */
+function isUsual({ grantee, target, privileges }) {
+  return (
+    grantee === PUBLIC &&
+    ["routine", "schema", "database"].includes(target.kind) &&
+    !privileges.includes("CREATE")
+  );
+}
+
+/** @param {Grant} grant */
+function isOfOwner({ grantee, target }) {
+  return target.object !== undefined && grantee === target.owner;
+}
+
 /** @param {View} view */
-function rightsCard({ access, role, mayAdminister, mayGrant, showAfter }) {
-  // Most routines are open to PUBLIC, so only its own page lists those.
+function rightsCard({ access, role, mayChange, showAfter }) {
   const grants = effectiveRoles(role.name, access.roles)
     .flatMap(({ name }) => access.grants.filter(({ grantee }) => grantee === name))
-    .filter(
-      ({ grantee, target }) =>
-        grantee === role.name || grantee !== PUBLIC || target.kind !== "routine",
-    );
-  /** @param {import("../data/access.js").Target} target */
-  const mayChange = ({ kind }) =>
-    kind !== "dropped" && (kind === "database" ? mayAdminister : mayGrant);
-  const grant = () => showAfter(grantRights(role.name, access.targets.filter(mayChange)));
+    .filter((each) => !isOfOwner(each) && (role.name === PUBLIC || !isUsual(each)));
+  const targets = access.targets.filter((each) => each.privileges.length > 0 && mayChange(each));
   return card(
     {
       title: "Rights",
       hint: isAdministrator(role, access)
         ? "An administrator may do everything, whatever is granted."
-        : "Every user may also see the definitions, and call the routines that are open to PUBLIC.",
-      actions: mayGrant && button("Grant rights", grant),
+        : "PUBLIC's page lists the schemas and routines that everybody may use.",
+      actions:
+        targets.length > 0 &&
+        button("Grant rights", () => showAfter(grantRights(role.name, targets))),
     },
     table(
       grants,
       [
-        ["On", ({ target }) => [h("b", target.label), " ", h("span.hint", target.kind)]],
-        [
-          "Privileges",
-          ({ privileges }) =>
-            h(
-              "div.tags",
-              privileges.map((name) => badge(name, name === "CREATE" ? "warn" : "accent")),
-            ),
-          "wide",
-        ],
+        ["On", ({ target }) => targetCell(target)],
+        ["Privileges", ({ privileges }) => privilegesCell(privileges), "wide"],
         ["Through", ({ grantee }) => grantee !== role.name && roleLink(grantee)],
         [
           "",
           (each) =>
             each.grantee === role.name &&
+            each.target.privileges.length > 0 &&
             mayChange(each.target) &&
             button("Revoke", () => showAfter(revokeRights(each))),
         ],
       ],
       "Nothing is granted.",
     ),
+  );
+}
+
+/** @param {View} view */
+function ownedCard({ access, role, mayChange, showAfter }) {
+  if (role.name === PUBLIC) return null;
+  const objects = access.targets.filter(({ object }) => object);
+  const owned = effectiveRoles(role.name, access.roles).flatMap(({ name }) =>
+    objects.filter(({ owner }) => owner === name),
+  );
+  const held = new Map(
+    access.grants.filter(isOfOwner).map((each) => [each.target, each.privileges]),
+  );
+  const others = objects.filter((each) => each.owner !== role.name && mayChange(each));
+  return card(
+    {
+      title: "Owned objects",
+      hint: "An owner may alter and drop an object, and grant rights on it.",
+      actions:
+        others.length > 0 && button("Make owner", () => showAfter(makeOwner(role.name, others))),
+    },
+    table(
+      owned,
+      [
+        ["Object", targetCell],
+        ["Privileges", (target) => privilegesCell(held.get(target) ?? []), "wide"],
+        ["Through", ({ owner = role.name }) => owner !== role.name && roleLink(owner)],
+      ],
+      "It owns nothing.",
+    ),
+  );
+}
+
+/** @param {Target} target */
+function targetCell({ label, kind }) {
+  return [h("b", label), " ", h("span.hint", kind)];
+}
+
+/** @param {string[]} privileges */
+function privilegesCell(privileges) {
+  return h(
+    "div.tags",
+    privileges.map((name) => badge(name, name === "CREATE" ? "warn" : "accent")),
   );
 }
 

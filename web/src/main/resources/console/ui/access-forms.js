@@ -1,12 +1,21 @@
 /** @file The dialogs that change users and rights. Each resolves to null if it was cancelled. */
-import { changeAccess, grantSql, passwordSql, PUBLIC, revokeSql, roleSql } from "../data/access.js";
+import {
+  changeAccess,
+  grantSql,
+  ownerSql,
+  passwordSql,
+  PUBLIC,
+  revokeSql,
+  roleSql,
+} from "../data/access.js";
 import { currentSession, logInAfter } from "../data/api.js";
 import { quoteName } from "../data/database.js";
 import { h, input, render, select } from "./dom.js";
 import { checkbox, field, statementForm } from "./statement-form.js";
 import { notice } from "./widgets.js";
 
-/** @import { Grant, Role, Target } from "../data/access.js" */
+/** @import { Grant, Role } from "../data/access.js" */
+/** @import { Target } from "../data/access-targets.js" */
 
 /** @param {string} name */
 export function roleLabel(name) {
@@ -77,7 +86,10 @@ export function dropUser({ name }) {
     title: `Drop ${name}?`,
     action: "Drop",
     isDangerous: true,
-    content: h("p", "Its rights and memberships are deleted, and its connections stop working."),
+    content: [
+      h("p", "Its rights and memberships are deleted, and its connections stop working."),
+      h("p.hint", "If it owns objects, give them another owner first."),
+    ],
     statement: () => `DROP USER ${roleSql(name)}`,
     run: changeAccess,
   });
@@ -89,13 +101,7 @@ export function dropUser({ name }) {
  */
 export function grantRights(grantee, targets) {
   const [options, note] = [h("div.options"), h("p.hint")];
-  const choice = select([], { name: "target", oninput: showPrivileges });
-  for (const kind of new Set(targets.map((target) => target.kind))) {
-    const entries = targets.map(
-      (target, value) => target.kind === kind && h("option", { value }, target.label),
-    );
-    choice.append(h("optgroup", { label: kind }, entries));
-  }
+  const choice = targetChoice(targets, showPrivileges);
   function showPrivileges() {
     const target = targets[Number(choice.value)];
     options.replaceChildren(...privilegeBoxes(target.privileges, 1));
@@ -112,6 +118,40 @@ export function grantRights(grantee, targets) {
   });
 }
 
+/**
+ * Returns a list of targets by their kinds. Its value is the index of the chosen one.
+ * @param {Target[]} targets
+ * @param {() => void} [oninput]
+ */
+function targetChoice(targets, oninput) {
+  const choice = select([], { name: "target", oninput });
+  for (const kind of new Set(targets.map((target) => target.kind))) {
+    const entries = targets.map(
+      (target, value) => target.kind === kind && h("option", { value }, target.label),
+    );
+    choice.append(h("optgroup", { label: kind }, entries));
+  }
+  return choice;
+}
+
+/**
+ * @param {string} owner
+ * @param {Target[]} targets
+ */
+export function makeOwner(owner, targets) {
+  const choice = targetChoice(targets);
+  return statementForm({
+    title: `Make ${owner} an owner`,
+    action: "Change owner",
+    content: [
+      field("Of", choice),
+      h("p.hint", "It takes over the rights of the present owner, and can grant, alter and drop."),
+    ],
+    statement: () => ownerSql(targets[Number(choice.value)], owner),
+    run: changeAccess,
+  });
+}
+
 /** @param {Grant} grant */
 export function revokeRights(grant) {
   const { grantee, target, privileges } = grant;
@@ -124,7 +164,7 @@ export function revokeRights(grant) {
       h(
         "p.hint",
         "Open connections lose them at once.",
-        target.kind === "schema" && " They are also revoked on each single object of the schema.",
+        target.kind === "all" && " They are also revoked on each single object of the schema.",
       ),
     ],
     statement: (values) => forPrivileges(revokeSql, grant, values),
