@@ -3,8 +3,11 @@ package dev.lockstep.server.execute;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Notice;
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.execute.CallFrame.Cursor;
+import dev.lockstep.sql.runtime.access.Definers;
 import dev.lockstep.sql.runtime.connection.ScriptConnection;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.routine.Op;
@@ -13,7 +16,10 @@ import dev.lockstep.sql.runtime.routine.RoutineProgram;
 import dev.lockstep.sql.runtime.trigger.RowEvents;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -36,6 +42,9 @@ final class Interpreter {
 
   /** How many calls of each routine are open. */
   private final int[] openCalls;
+
+  /** The owners of the definers that have been called, by their ids. */
+  private final Map<String, Optional<String>> owners = new HashMap<>();
 
   /** The client's values, followed by the leader's hidden ones. */
   private Object[] bound;
@@ -98,17 +107,35 @@ final class Interpreter {
     }
     frame = called;
     openCalls[routine]++;
+    SessionContext ofCaller = statements.session();
     try {
+      actAsOwnerOf(called.routine.definer());
       for (int i = 0; i < arguments.length; i++) {
         frame.set(i, arguments[i]);
       }
       runToEnd();
       return called;
     } finally {
+      statements.setSession(ofCaller);
       called.release();
       openCalls[routine]--;
       frame = called.caller;
     }
+  }
+
+  /** Settings that an entry has left out stay so, and then no statement can read them. */
+  private void actAsOwnerOf(String definer) throws SQLException {
+    SessionContext session = statements.session();
+    if (definer.isEmpty() || session.settings().isEmpty()) {
+      return;
+    }
+    if (!owners.containsKey(definer)) {
+      owners.put(definer, Definers.first(connection.prepare(Definers.OWNER), definer));
+    }
+    owners
+        .get(definer)
+        .map(owner -> session.settings().with(SessionSettings.ROLE, owner))
+        .ifPresent(settings -> statements.setSession(new SessionContext(session.zone(), settings)));
   }
 
   private void runToEnd() throws SQLException, StatementRefused, RowidCheckNeeded, RoutineError {

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.Values;
+import dev.lockstep.server.command.SessionContext;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
@@ -22,7 +23,6 @@ final class ProgramStatements {
         throws SQLException, StatementRefused, RowidCheckNeeded;
   }
 
-  private final StatementCommand call;
   private final StatementRunner.Run run;
   private final Runner runner;
 
@@ -34,13 +34,24 @@ final class ProgramStatements {
   /** How many statements have run. Probes do not count, so that they shift no random numbers. */
   private long parts;
 
+  /** That of the call, with the role of the innermost definer. */
+  private SessionContext session;
+
   ProgramStatements(
       StatementCommand call, StatementRunner.Run run, Runner runner, BlockSavepoints savepoints) {
-    this.call = call;
+    this.session = call.session();
     this.run = run;
     this.runner = runner;
     this.savepoints = savepoints;
     this.fuel = run.script().fuel();
+  }
+
+  SessionContext session() {
+    return session;
+  }
+
+  void setSession(SessionContext other) {
+    session = other;
   }
 
   /** Executes a statement, and keeps up to {@code rowsMax} of its rows, or all for 0. */
@@ -112,7 +123,7 @@ final class ProgramStatements {
       throw CallFrame.malformed();
     }
     StatementCall bound = new StatementCall(sql.text(), List.<Object[]>of(arguments));
-    return new StatementCommand(bound, kind, Rows.RESULT, rowsMax, call.session());
+    return new StatementCommand(bound, kind, Rows.RESULT, rowsMax, session);
   }
 
   private StatementResult run(StatementCommand part, long number)

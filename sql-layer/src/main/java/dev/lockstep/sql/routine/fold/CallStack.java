@@ -110,8 +110,9 @@ record CallStack(
   /** Folds the calls in a query of the innermost body, whose variables have been replaced. */
   String fold(String query, Map<String, SqlType> variables)
       throws StatementException, SQLException {
+    String ofOwner = DefinerUser.writtenInto(query, routines, catalog());
     ParsedStatement statement =
-        ParsedStatement.of(PathConstants.writtenInto(query, namespace), Dialect.EXTENDED);
+        ParsedStatement.of(PathConstants.writtenInto(ofOwner, namespace), Dialect.EXTENDED);
     Mentions mentions = MentionBinder.of(statement, catalog());
     reads.add(mentions);
     rights.addQuery(statement.sql(), mentions, actor);

@@ -206,6 +206,9 @@ public final class ProgramCompiler {
     for (int i = 0; i < entries.size(); i++) {
       compile(entries.get(i));
     }
+    boolean asksForUser =
+        catalog.options().hasOwners()
+            && parts.stream().anyMatch(part -> part.statement().usesSettings());
     RoutineProgram code =
         new RoutineProgram(
             main.bound.count,
@@ -215,7 +218,12 @@ public final class ProgramCompiler {
                         each.name(), Objects.toString(each.type().name(), "")))
                 .toList(),
             entries.stream()
-                .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
+                .map(entry ->
+                    entry
+                        .unit()
+                        .code
+                        .finish(entry.name(), catchesOthers)
+                        .asDefiner(asksForUser ? entry.unit().definer : ""))
                 .toList());
     refuseHandlerOfNowait(code);
     return new ProgramFacts(

@@ -5,6 +5,7 @@ import dev.lockstep.sql.runtime.access.AclCatalog;
 import dev.lockstep.sql.runtime.access.AclItem;
 import dev.lockstep.sql.runtime.access.AclObject;
 import dev.lockstep.sql.runtime.access.DefaultAcl;
+import dev.lockstep.sql.runtime.access.Definers;
 import dev.lockstep.sql.runtime.access.LastNumbers;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Rights;
@@ -65,6 +66,9 @@ public final class AccessFunctions {
   /** (object, start): the last number of a sequence, or NULL unless the session may see it. */
   public static final String LAST_VALUE = "lockstep_acl_last_value";
 
+  /** (OID, id): the owner of a routine, or NULL for the built-in one. */
+  public static final String DEFINER = "lockstep_acl_definer";
+
   /** The privileges that show the last number of a sequence. */
   public static final int TO_SEE_NUMBER = Privilege.maskOf(Privilege.SELECT, Privilege.USAGE);
 
@@ -89,6 +93,7 @@ public final class AccessFunctions {
               (on, a) -> truth(on.catalog().hasRole(on.rights(a), a[2], a[3].toString(), a[1]))),
           entry(GRANTED, 4, (on, a) -> on.granted(on.rights(a), object(a[2]), bits(a[3]) != 0)),
           entry(FOR_NEW, 0, (on, _) -> on.defaultAcls()),
+          entry(DEFINER, 2, (on, a) -> on.definer(number(a[0]), a[1].toString())),
           entry(LAST_VALUE, 2, (on, a) -> on.lastValue(object(a[0]), number(a[1]))));
 
   public static final Set<String> NAMES = ALL.keySet();
@@ -132,6 +137,13 @@ public final class AccessFunctions {
   /** Takes arguments that begin with a role and the client. */
   private Rights rights(Object[] arguments) throws SQLException, InvalidValueException {
     return catalog().rightsOf(arguments[0], arguments[1]);
+  }
+
+  private String definer(long oid, String id) throws SQLException {
+    return context
+        .readOnce(Definers.class, Definers::new)
+        .ownerOf(oid, id, connection)
+        .orElse(null);
   }
 
   private String acl(AclObject object) throws SQLException {

@@ -43,11 +43,18 @@ final class ProgramReader {
   }
 
   private Routine routine() {
-    require(word().equals("ROUTINE"));
+    String definer = "";
+    String first = word();
+    if (first.equals("DEFINER")) {
+      require(string().equals(ProgramWriter.DEFINER_MARK));
+      definer = string();
+      first = word();
+    }
+    require(first.equals("ROUTINE"));
     String name = string();
     registerCount = number(0, REGISTERS_MAX);
     instructionCount = size();
-    return new Routine(name, registerCount, list(instructionCount, this::instruction));
+    return new Routine(name, registerCount, list(instructionCount, this::instruction), definer);
   }
 
   private Op instruction() {

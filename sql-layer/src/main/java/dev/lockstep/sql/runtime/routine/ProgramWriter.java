@@ -13,6 +13,9 @@ final class ProgramWriter {
   /** Introduces the reactions before a statement, if it has any. */
   static final String FIRING = "FIRING ";
 
+  /** Keeps a program with a definer out of the log until all members can read it. */
+  static final String DEFINER_MARK = "/*format 7: current_user in SECURITY DEFINER*/";
+
   private final StringBuilder out = new StringBuilder(START);
 
   private ProgramWriter() {}
@@ -21,6 +24,9 @@ final class ProgramWriter {
     ProgramWriter writer = new ProgramWriter();
     writer.fields(program.parameters(), program.columns(), program.routines().size());
     for (RoutineProgram.Routine routine : program.routines()) {
+      if (!routine.definer().isEmpty()) {
+        writer.line("DEFINER", DEFINER_MARK, routine.definer());
+      }
       writer.line("ROUTINE", routine.name(), routine.registers(), routine.code().size());
       routine.code().forEach(writer::instruction);
     }

@@ -28,10 +28,20 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
    *
    * @param name what errors call it, such as {@code function pay(integer)}; empty to leave it out
    * @param registers how many registers it uses
+   * @param definer empty, or the id of the routine. Then its owner is {@code current_user} until it
+   *     returns, unless that is the built-in owner
    */
-  public record Routine(String name, int registers, List<Op> code) {
+  public record Routine(String name, int registers, List<Op> code, String definer) {
     public Routine {
       code = List.copyOf(code);
+    }
+
+    public Routine(String name, int registers, List<Op> code) {
+      this(name, registers, code, "");
+    }
+
+    public Routine asDefiner(String id) {
+      return new Routine(name, registers, code, id);
     }
   }
 
@@ -109,7 +119,7 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
       positions[i + 1] = kept.size();
     }
     kept.replaceAll(op -> retargeted(op, positions));
-    return new Routine(routine.name(), routine.registers(), kept);
+    return new Routine(routine.name(), routine.registers(), kept, routine.definer());
   }
 
   private static Op retargeted(Op any, int[] positions) {
@@ -160,7 +170,11 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
     List<Routine> mapped = new ArrayList<>();
     for (Routine each : routines) {
       mapped.add(
-          new Routine(each.name(), each.registers(), each.code().stream().map(mapper).toList()));
+          new Routine(
+              each.name(),
+              each.registers(),
+              each.code().stream().map(mapper).toList(),
+              each.definer()));
     }
     return new RoutineProgram(parameters, columns, mapped);
   }

@@ -1,0 +1,105 @@
+package dev.lockstep.testkit.dialect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.PostgresServer;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** In a SECURITY DEFINER routine, {@code current_user} is its owner, however the routine runs. */
+final class DefinerUserIT {
+  private static final String PASSWORD = "long-enough";
+
+  private static final String SCRIPT =
+      """
+      CREATE ROLE ann SUPERUSER
+      CREATE ROLE bob SUPERUSER
+      CREATE TABLE log (n serial, what text, who text DEFAULT current_user)
+      CREATE TABLE item (n int, who text)
+      CREATE FUNCTION plain() RETURNS text LANGUAGE sql AS 'SELECT current_user::text'
+      CREATE FUNCTION folded() RETURNS text LANGUAGE sql SECURITY DEFINER \
+      AS 'SELECT concat_ws(chr(32), current_user, user, plain(), session_user)'
+      CREATE FUNCTION looping() RETURNS text LANGUAGE plpgsql SECURITY DEFINER AS $$ DECLARE t text; \
+      BEGIN WHILE t IS NULL LOOP t := current_user || folded() || plain(); END LOOP; RETURN t; END $$
+      CREATE PROCEDURE note(t text) LANGUAGE plpgsql SECURITY DEFINER \
+      AS $$ BEGIN INSERT INTO log (what) VALUES (t || current_role); IF t = '' THEN RAISE 'no'; END IF; END $$
+      CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER \
+      AS $$ BEGIN NEW.who := current_user; RETURN NEW; END $$
+      CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER \
+      AS $$ BEGIN INSERT INTO log (what, who) VALUES ('audit', current_user); RETURN NULL; END $$
+      CREATE TRIGGER stamp BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION stamp()
+      CREATE TRIGGER audit AFTER INSERT ON item FOR EACH ROW EXECUTE FUNCTION audit()
+      CREATE VIEW seen AS SELECT folded() AS who
+      ALTER FUNCTION folded OWNER TO ann
+      ALTER FUNCTION looping OWNER TO bob
+      ALTER PROCEDURE note OWNER TO bob
+      ALTER FUNCTION stamp OWNER TO ann
+      ALTER FUNCTION audit OWNER TO bob
+      SELECT folded() || current_user || plain()
+      SELECT looping()
+      CALL note('call')
+      DO $$ BEGIN BEGIN CALL note(''); EXCEPTION WHEN others THEN NULL; END; \
+      INSERT INTO log (what) VALUES ('after'); CALL note('block'); END $$
+      INSERT INTO item VALUES (1)
+      SELECT who FROM seen
+      REASSIGN OWNED BY ann TO bob
+      SELECT who FROM seen
+      BEGIN
+      ALTER PROCEDURE note OWNER TO ann
+      CALL note('own')
+      COMMIT
+      BEGIN
+      CALL note('transaction')
+      INSERT INTO item VALUES (2)
+      COMMIT
+      SELECT who FROM item ORDER BY n
+      SELECT what || ' ' || who FROM log ORDER BY n
+      """;
+
+  @Test
+  void userIsThatOfPostgres(@TempDir Path data, @TempDir Path postgresData) throws Exception {
+    try (PostgresServer postgres = PostgresServer.start(postgresData);
+        Connection theirs = postgres.connect();
+        LocalCluster cluster = LocalCluster.start(data, 1)) {
+      String url = cluster.jdbcUrl() + "?failoverTimeout=5m";
+      try (Connection first = DriverManager.getConnection(url)) {
+        run(
+            first,
+            """
+            CREATE FUNCTION old() RETURNS text SECURITY DEFINER RETURN current_user
+            CREATE USER test SUPERUSER PASSWORD 'long-enough'
+            """);
+      }
+      try (Connection ours = DriverManager.getConnection(url, "test", PASSWORD)) {
+        assertThat(run(ours, SCRIPT)).isEqualTo(run(theirs, SCRIPT));
+        assertThat(run(ours, "SELECT old()")).as("with the built-in owner").containsExactly("test");
+      }
+    }
+  }
+
+  /** Runs a statement for each line, and returns the first value of all their rows. */
+  private static List<String> run(Connection connection, String script) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : script.lines().toList()) {
+        if (statement.execute(sql)) {
+          try (ResultSet rows = statement.getResultSet()) {
+            while (rows.next()) {
+              values.add(rows.getString(1));
+            }
+          }
+        }
+      }
+    }
+    return values;
+  }
+}
