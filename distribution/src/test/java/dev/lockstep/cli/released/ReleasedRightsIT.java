@@ -120,6 +120,13 @@ final class ReleasedRightsIT {
     assertThat(run("clerk", "SELECT count(*) FROM hr.later")).isEqualTo("0");
     assertThat(run("auditor", "SELECT count(*) FROM shop.history")).isEqualTo(DENIED);
 
+    // Without its own path, a caller could point the function at another schema.
+    String replace =
+        "CREATE OR REPLACE FUNCTION shop.remember() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+            + " INSERT INTO shop.history VALUES (NEW.id); RETURN NEW; END $$";
+    assertThat(run("migrations", replace)).isEmpty();
+    assertThat(run("clerk", "INSERT INTO shop.sale VALUES (1, 2)")).isEqualTo(DENIED);
+
     // Whoever gets a function can replace it, so it no longer has all rights.
     assertThat(run("boss", "ALTER FUNCTION hr.top OWNER TO auditor")).isEmpty();
     assertThat(run("clerk", "SELECT top FROM shop.budget")).isEqualTo(DENIED);

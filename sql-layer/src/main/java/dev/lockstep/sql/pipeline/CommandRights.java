@@ -165,7 +165,7 @@ final class CommandRights {
   }
 
   private String idOf(Routine routine) {
-    return new RoutineRights(catalog.routines()).idOf(routine);
+    return new RoutineRights(catalog.namespace().schema()).idOf(routine);
   }
 
   private RequiredRights toOwn(Routine routine) {

@@ -30,6 +30,10 @@ public record Actor(String ownerOf, List<String> through) {
     return equals(SYSTEM) ? this : new Actor(ownerOf, List.of(id));
   }
 
+  Actor directly() {
+    return new Actor(ownerOf, List.of());
+  }
+
   /** Returns the actor that needs the right to call a routine. */
   Actor calling(String routine) {
     return through.size() == 1 ? new Actor(ownerOf, List.of(through.getFirst(), routine)) : this;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.pipeline.statement;
 
-import dev.lockstep.sql.catalog.Routines;
+import dev.lockstep.sql.catalog.Schema;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.syntax.routine.FunctionTrigger;
@@ -10,14 +10,14 @@ import dev.lockstep.sql.syntax.routine.Routine;
  * The rights in and on routines. Replicas use {@link RequiredRights}, which must not know the
  * catalog.
  */
-public record RoutineRights(Routines routines) {
+public record RoutineRights(Schema schema) {
 
   /** Returns what an actor needs for a routine itself, apart from the rights for its statements. */
   public RequiredRights toCall(Routine routine, Actor caller) {
     if (routine.kind() == Routine.Kind.DO || routine.isTriggerFunction()) {
       return RequiredRights.NOTHING;
     }
-    SchemaObject object = routines.objectOf(routine);
+    SchemaObject object = schema.routines().objectOf(routine);
     String id = object.id().storedName();
     // A view has bound its calls, and so needs no schema.
     RequiredRights toName =
@@ -39,12 +39,19 @@ public record RoutineRights(Routines routines) {
         : caller.calling(idOf(routine));
   }
 
-  /** Returns the actor that calls a trigger's function. */
+  /**
+   * Returns the actor that calls a trigger's function. A function without a path of its own never
+   * keeps all rights, because its caller could point it at any schema.
+   */
   public Actor firing(FunctionTrigger trigger, Actor writer) {
-    return writer.through(routines.objectOf(trigger.table(), trigger.name()).id().storedName());
+    Routine function = schema.routines().withoutInputs(trigger.function());
+    return schema.pathOf(function) == null
+        ? writer.directly()
+        : writer.through(
+            schema.routines().objectOf(trigger.table(), trigger.name()).id().storedName());
   }
 
   public String idOf(Routine routine) {
-    return routines.objectOf(routine).id().storedName();
+    return schema.routines().objectOf(routine).id().storedName();
   }
 }

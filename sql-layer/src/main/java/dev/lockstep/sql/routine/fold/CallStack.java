@@ -80,7 +80,7 @@ record CallStack(
       throw Refusal.tooDeep();
     }
     entered.add(routine);
-    RoutineRights known = new RoutineRights(catalog().routines());
+    RoutineRights known = new RoutineRights(catalog().namespace().schema());
     Actor caller = trigger == null ? actor : known.firing(trigger, actor);
     rights.add(known.toCall(routine, caller));
     return new CallStack(

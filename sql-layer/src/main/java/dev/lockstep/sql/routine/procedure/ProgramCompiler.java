@@ -100,7 +100,7 @@ public final class ProgramCompiler {
 
   /** Returns the index of a routine's unit, which is compiled later. */
   int add(Routine routine, Unit caller) {
-    RoutineRights known = new RoutineRights(catalog.routines());
+    RoutineRights known = new RoutineRights(catalog.namespace().schema());
     rights.add(known.toCall(routine, caller.actor));
     Actor actor = known.inside(routine, caller.actor);
     Unit unit = new Unit(this, routine, caller.namespace.inside(routine), actor);
@@ -117,7 +117,7 @@ public final class ProgramCompiler {
   int addTrigger(
       FunctionTrigger trigger, String operation, Unit caller, TriggerUnit.Origin origin) {
     Routine function = catalog.routines().withoutInputs(trigger.function());
-    RoutineRights known = new RoutineRights(catalog.routines());
+    RoutineRights known = new RoutineRights(catalog.namespace().schema());
     // A commit has the code of all deferred triggers, but needs rights only for the queued ones.
     Actor writer = origin == TriggerUnit.Origin.QUEUE ? Actor.SYSTEM : caller.actor;
     Actor actor = known.inside(function, known.firing(trigger, writer));

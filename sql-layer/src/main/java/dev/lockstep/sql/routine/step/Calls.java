@@ -56,7 +56,7 @@ record Calls(Evaluator caller) {
               routine,
               Signature.of(routine, catalog),
               RoutineCall.withDefaults(routine, RoutineCall.arranged(choice, arguments)),
-              new RoutineRights(catalog.routines()).toCall(routine, Actor.CALLER));
+              new RoutineRights(catalog.namespace().schema()).toCall(routine, Actor.CALLER));
         });
   }
 

@@ -133,7 +133,8 @@ final class Session {
 
   private void actAsOwnerOf(Routine routine) throws StatementException {
     definer =
-        client.ownerOf(lookUp((catalog, _) -> new RoutineRights(catalog.routines()).idOf(routine)));
+        client.ownerOf(
+            lookUp((catalog, _) -> new RoutineRights(catalog.namespace().schema()).idOf(routine)));
     if (!definer.equals(AccessRow.BUILT_IN_OWNER)) {
       settings = settings.with(ROLE, definer, false);
     }
