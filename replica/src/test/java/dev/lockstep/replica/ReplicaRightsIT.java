@@ -98,6 +98,47 @@ final class ReplicaRightsIT extends ShopFixture {
   }
 
   @Test
+  void sessionWithAnotherRoleReadsAtANode() throws SQLException {
+    try (Connection shop = connectAsShop()) {
+      execute(node, "CREATE ROLE guest", "GRANT guest TO shop", "GRANT SELECT ON product TO guest");
+      assertThat(localRows(shop, "SELECT cents FROM price")).containsExactly("100");
+
+      execute(shop, "SET ROLE guest");
+
+      assertThatThrownBy(() -> rows(shop, "SELECT cents FROM price"))
+          .hasFieldOrPropertyWithValue("SQLState", "42501");
+      assertThat(remoteRows(shop, RemoteReason.UNSUPPORTED, NAMES)).hasSize(2);
+      execute(shop, "RESET ROLE");
+      assertThat(localRows(shop, NAMES)).hasSize(2);
+    }
+  }
+
+  @Test
+  void tableOfAClosedSchemaLeavesTheFile() throws Exception {
+    execute(
+        node,
+        "CREATE SCHEMA hr",
+        "CREATE TABLE hr.pay (note TEXT PRIMARY KEY)",
+        "INSERT INTO hr.pay VALUES ('generous')",
+        "DROP FEED catalog",
+        "CREATE FEED catalog ON product, hr.pay KEEP 1 HOUR",
+        "GRANT USAGE ON SCHEMA hr TO PUBLIC",
+        "GRANT SELECT ON hr.pay TO PUBLIC");
+    try (Connection shop = connectAsShop()) {
+      assertThat(localRows(shop, "SELECT note FROM hr.pay")).containsExactly("generous");
+
+      execute(node, "REVOKE USAGE ON SCHEMA hr FROM PUBLIC");
+
+      assertThatThrownBy(() -> rows(shop, "SELECT note FROM hr.pay"))
+          .hasFieldOrPropertyWithValue("SQLState", "42501");
+      assertThat(localRows(shop, NAMES)).hasSize(2);
+    } finally {
+      execute(node, "DROP FEED catalog", "DROP SCHEMA hr CASCADE");
+    }
+    assertThat(contentOfFiles()).doesNotContain("generous");
+  }
+
+  @Test
   void droppedUserLosesTheFile() throws SQLException {
     try (Connection shop = connectAsShop()) {
       execute(node, "DROP USER shop");

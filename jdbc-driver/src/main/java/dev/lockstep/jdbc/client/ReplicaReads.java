@@ -152,7 +152,9 @@ final class ReplicaReads {
    */
   Described describe(String sql, boolean readOnly) throws SQLException {
     boolean atNode =
-        consistency == ReadConsistency.LINEARIZABLE || (state.transaction != null && local == null);
+        consistency == ReadConsistency.LINEARIZABLE
+            || hasRole(SessionSettings.NONE)
+            || (state.transaction != null && local == null);
     long schemaId = atNode ? 0 : replica.schemaId(sql, requirements(floor()));
     SharedReplica.Text text = new SharedReplica.Text(sql, isStandardMode, searchPath());
     Described description = shared.description(text, schemaId);
@@ -168,6 +170,9 @@ final class ReplicaReads {
   private Execution query(Snapshot snapshot, ExecutionRequest request, long floor) {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return remote(RemoteReason.LINEARIZABLE);
+    }
+    if (hasRole(request.settings())) {
+      return remote(RemoteReason.UNSUPPORTED);
     }
     // The replica runs one statement with one row of parameters, and so no batch or split text.
     if (request.expectation() == Expectation.COUNT || request.calls().size() > 1) {
@@ -194,6 +199,14 @@ final class ReplicaReads {
         new Executed(
             result.logIndex(), false, List.of(StatementResult.ofRows(rows)), result.warning());
     return new Execution(request, answer, null, null);
+  }
+
+  /** Whether SET ROLE is in force. The replica has what the user of the login may read. */
+  private boolean hasRole(SessionSettings ofRequest) {
+    String role = ofRequest.get(SessionSettings.ROLE);
+    role = role == null ? state.settings.get().get(SessionSettings.ROLE) : role;
+    role = role == null ? initialSettings.get(SessionSettings.ROLE) : role;
+    return role != null && !role.equals("none");
   }
 
   private Execution remote(RemoteReason reason) {
