@@ -405,7 +405,7 @@ final class LockstepSourceTaskIT {
   void offsetOfAnEarlierFeedStopsTheTask() throws Exception {
     createTable("id INT");
     SourceRecord ready = startAndRead(null, 1).get(0);
-    execute("DROP FEED f", "CREATE FEED f ON t KEEP 1 DAY");
+    execute("DROP FEED f", "CREATE FEED f ON t KEEP 1 DAY", "GRANT SELECT ON f TO kafka");
 
     assertThatThrownBy(() -> startAndRead(ready, 1))
         .hasCauseInstanceOf(ChangesMissedException.class)

@@ -16,15 +16,31 @@ final class LockstepFlywayConnection extends Connection<LockstepFlywayDatabase> 
 
   private final MigrationSession session;
 
+  /** The value of the setting {@code role} before any migration; null in SQLite's kind. */
+  private final String originalRole;
+
   LockstepFlywayConnection(
       LockstepFlywayDatabase database, java.sql.Connection connection, MigrationSession session) {
     super(database, ConnectionProxy.of(connection, session));
     this.session = session;
+    try {
+      this.originalRole = hasSchemas() ? role() : null;
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to read the role", e);
+    }
   }
 
   @Override
   protected void doRestoreOriginalState() throws SQLException {
     session.abandonBlock();
+    // As on PostgreSQL, a SET ROLE ends with its migration.
+    if (originalRole != null && !originalRole.equals(role())) {
+      jdbcTemplate.queryForString("SELECT set_config('role', ?, false)", originalRole);
+    }
+  }
+
+  private String role() throws SQLException {
+    return jdbcTemplate.queryForString("SHOW role");
   }
 
   /** Whether the database is of PostgreSQL's kind, which has schemas and a search path. */
