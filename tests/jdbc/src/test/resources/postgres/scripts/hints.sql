@@ -14,7 +14,7 @@ refused 0AL01: SET session_replication_role = replica
 SELECT set_config('app.tenant', '7', true)
 > set_config text
 > 7
-refused 0AL01: SET ROLE reader
+fails 22023: SET ROLE reader
 warns: CREATE SCHEMA IF NOT EXISTS public
 warns: CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog
 warns: DROP SCHEMA IF EXISTS old CASCADE
