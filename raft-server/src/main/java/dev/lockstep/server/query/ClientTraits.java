@@ -115,6 +115,11 @@ public final class ClientTraits {
 
   /** Only definitions depend on the time zone, so all zones share the translations of the rest. */
   public StatementAnalyzer analyzer(Execute execute) {
+    return analyzer(execute, user.access());
+  }
+
+  /** Like {@link #analyzer(Execute)}, under the rights that a transaction sees. */
+  public StatementAnalyzer analyzer(Execute execute, AccessList access) {
     SessionContext session = session(execute.settings());
     String name = session.settings().get(SessionSettings.TIME_ZONE);
     if (session.zone() != null
@@ -123,10 +128,10 @@ public final class ClientTraits {
         && execute.calls().stream().anyMatch(call -> mayDefine(call.sql()))) {
       ZoneId zone = ZoneNames.zoneOf(name);
       if (zone != null && !zone.normalized().equals(ZoneOffset.UTC)) {
-        return database.analyzer().in(optionsOf(session.settings(), user.access()).with(zone));
+        return database.analyzer().in(optionsOf(session.settings(), access).with(zone));
       }
     }
-    return analyzer(execute.settings());
+    return analyzer(execute.settings(), access);
   }
 
   /**
@@ -153,9 +158,13 @@ public final class ClientTraits {
 
   /** Returns the analyzer for the texts of a request with these settings. */
   public StatementAnalyzer analyzer(SessionSettings changed) {
+    return analyzer(changed, user.access());
+  }
+
+  /** Like {@link #analyzer(SessionSettings)}, under the rights that a transaction sees. */
+  public StatementAnalyzer analyzer(SessionSettings changed, AccessList access) {
     String path = changed.get(SessionSettings.SEARCH_PATH);
     String role = role(changed);
-    AccessList access = user.access();
     Translating known = translating;
     if (known == null
         || known.access() != access

@@ -33,7 +33,6 @@ import dev.lockstep.server.transaction.state.LockWaitException;
 import dev.lockstep.server.transaction.state.TransactionLostException;
 import dev.lockstep.sql.ddl.split.Step;
 import dev.lockstep.sql.lower.value.Context;
-import dev.lockstep.sql.pipeline.RightsFacts;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
 import dev.lockstep.sql.routine.procedure.Field;
@@ -357,7 +356,11 @@ final class RoutineSteps implements StepClient {
 
   @Override
   public <T> T lookUp(Context context, Lookup<T> lookup) throws StatementException {
-    StatementAnalyzer analyzer = traits.analyzer(settingsOf(context));
+    SessionSettings settings = settingsOf(context);
+    StatementAnalyzer analyzer =
+        steps.permissions().dependsOnObjects(settings)
+            ? traits.analyzer(settings, access())
+            : traits.analyzer(settings);
     return ask(schema -> schema.lookUp(analyzer, lookup));
   }
 
@@ -400,9 +403,7 @@ final class RoutineSteps implements StepClient {
   }
 
   private AccessList access() throws StatementException {
-    StatementAnalyzer analyzer = traits.analyzer(execute.settings());
-    RightsFacts own = ask(schema -> schema.ownRights(analyzer, List.of()));
-    return own == null ? steps.permissions().access() : own.access();
+    return ask(schema -> schema.access(steps.permissions().access()));
   }
 
   @Override

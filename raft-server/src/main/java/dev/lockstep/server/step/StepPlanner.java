@@ -62,7 +62,7 @@ final class StepPlanner {
   Plan plan(Execute execute, EarlyPlan early, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     TransactionSchema schema = transaction.active().schema();
-    StatementAnalyzer analyzer = traits.analyzer(execute);
+    StatementAnalyzer analyzer = analyzerOf(execute, schema);
     Translation.Translator translator = other -> translate(execute, other);
     int version = schema.beginPlan(analyzer);
     boolean isPlanned = early != null && early.plan().schemaVersion() == version;
@@ -104,6 +104,18 @@ final class StepPlanner {
       transaction.deferring = execute;
     }
     return plan;
+  }
+
+  /** The transaction's own grants decide which schemas the search path finds. */
+  private StatementAnalyzer analyzerOf(Execute execute, TransactionSchema schema)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
+    try {
+      return permissions.dependsOnObjects(execute.settings())
+          ? traits.analyzer(execute, schema.access(permissions.access()))
+          : traits.analyzer(execute);
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, 0));
+    }
   }
 
   /** A trigger's function may have changed since its event was queued. */

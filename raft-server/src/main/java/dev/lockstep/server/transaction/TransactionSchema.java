@@ -16,6 +16,7 @@ import dev.lockstep.sql.pipeline.statement.Analysis;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.DescribedStatement;
 import dev.lockstep.sql.routine.step.StepClient;
+import dev.lockstep.sql.runtime.access.AccessList;
 import dev.lockstep.sql.runtime.connection.Cancellation;
 import dev.lockstep.sql.runtime.connection.SqliteWriter;
 import dev.lockstep.sql.runtime.error.SqlError;
@@ -53,6 +54,14 @@ public final class TransactionSchema {
       return inside(writer -> analyzer.analyzeBatchOn(writer.connection(), texts));
     }
     return analyzer.analyzeBatch(texts, Cancellation.ENDLESS);
+  }
+
+  /** Returns the roles and rights that the transaction sees, given the committed ones. */
+  public AccessList access(AccessList committed)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return transaction.definesSchema()
+        ? inside(writer -> AccessList.read(writer.connection()))
+        : committed;
   }
 
   /** Returns the rights that the transaction sees, or null if they are the committed ones. */

@@ -82,7 +82,7 @@ final class Unit {
     this.actor = actor;
     this.definer =
         !isOfClient && routine.isSecurityDefiner() && !program.isCheck
-            ? new RoutineRights(catalog.routines()).idOf(routine)
+            ? new RoutineRights(catalog.namespace().schema()).idOf(routine)
             : "";
     this.bound = new BoundValues(boundValues);
     for (int i = 0; i < boundValues; i++) {
