@@ -123,7 +123,7 @@ final class CommandRights {
     }
     Utility utility = new SqlParser(sql, Dialect.EXTENDED).parseUtility();
     if (utility != null) {
-      return of(utility);
+      return of(utility, sql);
     }
     var parsed = new SqlParser(sql, Dialect.EXTENDED).parseWithHints().orRespelled();
     return new DefinitionRights(catalog, translator, parsed.sql()).of(parsed.tree());
@@ -195,7 +195,7 @@ final class CommandRights {
         : rights.and(RequiredRights.toUse(idOf(function), Privilege.EXECUTE.bit()));
   }
 
-  private RequiredRights of(Utility utility) throws StatementException, SQLException {
+  private RequiredRights of(Utility utility, String sql) throws StatementException, SQLException {
     return switch (utility) {
       case Utility.CreateSchema create ->
           RequiredRights.on(Securable.DATABASE, Privilege.CREATE.bit())
