@@ -26,7 +26,7 @@ enum Visibility {
     this.privileges = privileges;
   }
 
-  /** Returns the condition for the current user, given the SQL for an {@link AclObject}'s key. */
+  /** Returns the condition for the current user, given the SQL for an object's key. */
   String sql(String object) {
     return PrivilegeFunctions.allows(
         PrivilegeFunctions.SELF, object, String.valueOf(privileges | Privilege.OWNER.bit()));
