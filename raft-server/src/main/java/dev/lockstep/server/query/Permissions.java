@@ -354,8 +354,10 @@ public final class Permissions {
     if (statement.access() != null) {
       checkPasswordIsCurrent();
     }
+    // The definer of another role must not change its caller's password.
+    boolean actsForClient = acting.definer() == null || acting.role() == null;
     if (hasAll(rights, access)
-        || (setsOwnPassword(statement) && statement.access().passwordOnly())) {
+        || (actsForClient && setsOwnPassword(statement) && statement.access().passwordOnly())) {
       return;
     }
     try {

@@ -41,6 +41,7 @@ import dev.lockstep.sql.routine.step.StepClient;
 import dev.lockstep.sql.routine.step.StepwiseRequest;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.access.AccessList;
+import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.SqlState;
 import dev.lockstep.sql.runtime.error.StatementException;
@@ -399,7 +400,14 @@ final class RoutineSteps implements StepClient {
 
   @Override
   public String ownerOf(String id) throws StatementException {
-    return access().ownerOf(id);
+    AccessList access = access();
+    if (access.knows(Securable.DATABASE) && !access.knows(id)) {
+      // It would pass for an object of the built-in owner, who may use every table.
+      throw Refusal.of(
+          SqlState.SERIALIZATION_FAILURE,
+          Securable.describe(id) + " was changed while it was called");
+    }
+    return access.ownerOf(id);
   }
 
   private AccessList access() throws StatementException {

@@ -35,11 +35,12 @@ record CounterRights(Words words) {
   /** SQLite takes a string for a name where nothing else can stand. */
   private boolean isTableAt(int at) {
     return !words.is(at, SqlToken.Type.STRING)
-        || words.isOneOf(at - 1, "FROM", "JOIN", "INTO", "UPDATE", "IN")
+        || words.isOneOf(at - 1, "FROM", "JOIN", "USING", "INTO", "UPDATE", "IN")
         || words.isOneOf(at - 1, "ABORT", "FAIL", "IGNORE", "REPLACE", "ROLLBACK")
         || words.isSymbol(at - 1, '.')
         || ((words.isSymbol(at - 1, ',') || words.isSymbol(at - 1, '('))
-            && words.contains(new Words.Range(0, at), "FROM"));
+            && (words.contains(new Words.Range(0, at), "FROM")
+                || words.contains(new Words.Range(0, at), "USING")));
   }
 
   private int before(int at) {

@@ -132,9 +132,16 @@ final class Session {
   }
 
   private void actAsOwnerOf(Routine routine) throws StatementException {
-    definer =
-        client.ownerOf(
-            lookUp((catalog, _) -> new RoutineRights(catalog.namespace().schema()).idOf(routine)));
+    String id =
+        lookUp((catalog, _) -> {
+          if (catalog.routines().named(routine.name()).stream()
+              .noneMatch(each -> each.sql().equals(routine.sql()))) {
+            throw Refusal.of(
+                SqlState.UNDEFINED_FUNCTION, routine.name() + " was changed while it was called");
+          }
+          return new RoutineRights(catalog.namespace().schema()).idOf(routine);
+        });
+    definer = client.ownerOf(id);
     if (!definer.equals(AccessRow.BUILT_IN_OWNER)) {
       settings = settings.with(ROLE, definer, false);
     }

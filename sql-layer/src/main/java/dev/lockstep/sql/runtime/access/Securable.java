@@ -53,9 +53,11 @@ public record Securable(String id, Kind kind, boolean isTemporary) {
           InternalTables.TRIGGER_VIEW_PREFIX,
           Kind.TRIGGER);
 
+  /** The name of a routine, a type or a schema may contain the prefix of the internal tables. */
   private static final String OBJECTS =
       ("SELECT name, type = 'view', %s, type = 'view' AND instr(sql, '%s'), %s FROM"
-              + " main.sqlite_schema WHERE type IN ('table', 'view') AND NOT instr(name, '%s')")
+              + " main.sqlite_schema WHERE type IN ('table', 'view')"
+              + " AND (NOT instr(name, '%s') OR (type = 'view' AND name GLOB 'lockstep_*'))")
           .formatted(
               SequenceUpdate.IS_SEQUENCE,
               InternalTables.FEED_PREFIX,
@@ -111,7 +113,7 @@ public record Securable(String id, Kind kind, boolean isTemporary) {
         Kind kind = row.getBoolean(3) ? Kind.SEQUENCE : row.getBoolean(4) ? Kind.FEED : Kind.TABLE;
         if (id.startsWith("sqlite_")) {
           kind = Kind.INTERNAL;
-        } else if (kind == Kind.TABLE && row.getBoolean(2)) {
+        } else if (row.getBoolean(2) && kindOf(id) != Kind.TABLE) {
           kind = kindOf(id);
         }
         all.put(id, new Securable(id, kind, row.getBoolean(5)));
