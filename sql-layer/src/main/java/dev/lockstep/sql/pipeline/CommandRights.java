@@ -5,6 +5,8 @@ import static dev.lockstep.sql.pipeline.statement.RequiredRights.NOTHING;
 
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.Schema;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.handler.RoutineReferences;
 import dev.lockstep.sql.ddl.handler.SchemaChanges;
 import dev.lockstep.sql.pipeline.statement.Need;
@@ -15,6 +17,7 @@ import dev.lockstep.sql.routine.fold.Translator;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Securable;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.InternalTables;
 import dev.lockstep.sql.syntax.Definition;
 import dev.lockstep.sql.syntax.Dialect;
@@ -26,11 +29,14 @@ import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.routine.RoutineCommand;
 import dev.lockstep.sql.syntax.routine.RoutineCommandParser;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -92,6 +98,35 @@ final class CommandRights {
     } catch (StatementException isOfRoutines) {
       return NOTHING;
     }
+  }
+
+  /**
+   * A new body also changes the defaults that call its function. Whoever inserts needs no right on
+   * their sequences, so the author of the body does.
+   *
+   * @param schema has the statement's translation
+   */
+  static RequiredRights forRenewedDefaults(String sql, Schema before, ScriptSchema schema)
+      throws StatementException, SQLException {
+    if (!Words.of(sql).are(0, "CREATE", "OR", "REPLACE", "FUNCTION")) {
+      return NOTHING;
+    }
+    List<RequiredRights> all = new ArrayList<>();
+    for (SchemaObject table : schema.model().objects(SchemaObject.Kind.TABLE)) {
+      Set<String> added = sequencesOf(table);
+      added.removeAll(sequencesOf(before.relation(table.name())));
+      added.forEach(each -> all.add(RequiredRights.toUse(each, Privilege.USAGE.bit())));
+    }
+    return RequiredRights.all(all);
+  }
+
+  private static Set<String> sequencesOf(SchemaObject table) {
+    String sql = table == null ? "" : table.stored().sql();
+    Set<String> drawn =
+        NextValueFunction.isCalledBy(sql)
+            ? NextValueFunction.calledBy(StatementShape.of(sql))
+            : null;
+    return drawn == null ? new TreeSet<>() : new TreeSet<>(drawn);
   }
 
   /** The owners of a query's views and definers may lack a right, whoever sends it. */

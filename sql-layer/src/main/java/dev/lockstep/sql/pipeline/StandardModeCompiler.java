@@ -3,7 +3,6 @@ package dev.lockstep.sql.pipeline;
 import dev.lockstep.sql.bind.describe.Descriptions;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Schema;
-import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.handler.MaterializedViewRules;
 import dev.lockstep.sql.ddl.plan.CompoundDefinition;
 import dev.lockstep.sql.ddl.plan.DefinitionPlanner;
@@ -19,9 +18,7 @@ import dev.lockstep.sql.routine.fold.LateDefaults;
 import dev.lockstep.sql.routine.fold.PathRestrictions;
 import dev.lockstep.sql.routine.fold.TriggerFolding;
 import dev.lockstep.sql.routine.trigger.DerivedRights;
-import dev.lockstep.sql.routine.trigger.TableChange;
 import dev.lockstep.sql.runtime.error.StatementException;
-import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.syntax.FurtherSchemas;
 import dev.lockstep.sql.syntax.ParsedStatement;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -30,9 +27,6 @@ import dev.lockstep.sql.syntax.text.StatementKind;
 import dev.lockstep.sql.syntax.text.StatementShape;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Takes a statement of the standard mode through the pipeline: parse, fold functions, expand,
@@ -140,32 +134,14 @@ final class StandardModeCompiler {
           functions.hasFolded()
                   || !folded.sql().equals(lowered.sql())
                   || !functions.rights().isEmpty()
-              ? folded.withCallerView(callerView(functions, written, lowered.sql(), folded.sql()))
+              ? folded.withCallerView(
+                  new CallerView(
+                      functions.withoutDefiners(written, lowered.sql()),
+                      functions.rights().required()))
               : folded);
     } catch (StatementException e) {
       throw e.tracedBack(statement.sql(), written.sql());
     }
-  }
-
-  private CallerView callerView(
-      FunctionFolding functions, ParsedStatement written, String lowered, String folded)
-      throws StatementException, SQLException {
-    String own = functions.withoutDefiners(written, lowered);
-    Set<String> sequences = new TreeSet<>();
-    if (functions.rights().draws()) {
-      sequences.addAll(drawnBy(folded));
-      sequences.removeAll(drawnBy(own));
-      // Folding has spelled out the defaults of the table, whose sequences need no right.
-      for (TableChange change : TableChange.of(written.tree())) {
-        SchemaObject table = compiler.mode().catalog().schema().relation(change.table());
-        sequences.removeAll(table == null ? Set.of() : drawnBy(table.stored().sql()));
-      }
-    }
-    return new CallerView(own, functions.rights().required(sequences));
-  }
-
-  private static Set<String> drawnBy(String sql) {
-    return Objects.requireNonNullElse(NextValueFunction.calledBy(StatementShape.of(sql)), Set.of());
   }
 
   /** Only the bytecode shows all tables, including those behind views and SQLite's triggers. */

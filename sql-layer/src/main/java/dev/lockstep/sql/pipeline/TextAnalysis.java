@@ -226,7 +226,12 @@ public final class TextAnalysis implements AutoCloseable {
     List<AnalyzedStatement> statements =
         outdated == null ? onSchemas(sql, rights) : migration(outdated);
     statements = statements == null ? onObjects(sql, isLast, rights) : statements;
-    statements = rights == null ? requiringTypes(sql, statements) : statements;
+    statements =
+        alsoRequiring(
+            rights == null
+                ? CommandRights.forTypes(sql, schema)
+                : CommandRights.forRenewedDefaults(sql, present.mode().catalog().schema(), schema),
+            statements);
     FollowingRights following = new FollowingRights(schema, definitions.isEmpty(), isLast);
     statements = following.around(statements);
     if (statements.stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
@@ -294,10 +299,8 @@ public final class TextAnalysis implements AutoCloseable {
         .toList();
   }
 
-  /** Lets a limited user's query or write need USAGE on the schemas of the types that it names. */
-  private List<AnalyzedStatement> requiringTypes(String sql, List<AnalyzedStatement> steps)
-      throws StatementException, SQLException {
-    RequiredRights rights = CommandRights.forTypes(sql, schema);
+  private static List<AnalyzedStatement> alsoRequiring(
+      RequiredRights rights, List<AnalyzedStatement> steps) {
     if (rights.demands().isEmpty()) {
       return steps;
     }

@@ -6,6 +6,7 @@ import dev.lockstep.sql.catalog.Mentions;
 import dev.lockstep.sql.catalog.Namespace;
 import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.catalog.Sequence;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.Need;
 import dev.lockstep.sql.pipeline.statement.RequiredRights;
@@ -13,16 +14,19 @@ import dev.lockstep.sql.routine.variable.RoutineCall;
 import dev.lockstep.sql.routine.variable.VariableResolver;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.error.StatementException;
+import dev.lockstep.sql.runtime.function.NextValueFunction;
 import dev.lockstep.sql.runtime.stored.InternalTables;
+import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.syntax.ParsedStatement;
+import dev.lockstep.sql.syntax.TreeWalker;
 import dev.lockstep.sql.syntax.routine.Routine;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.SqlToken;
+import dev.lockstep.sql.syntax.text.StatementShape;
 import dev.lockstep.sql.syntax.text.Words;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,9 +54,6 @@ public final class BodyRights {
   private final Catalog catalog;
   private final List<RequiredRights> parts = new ArrayList<>();
 
-  /** The actors whose code calls {@code nextval}. Only the translation shows the sequences. */
-  private final Set<Actor> drawing = new LinkedHashSet<>();
-
   public BodyRights(Catalog catalog) {
     this.catalog = catalog;
   }
@@ -64,36 +65,58 @@ public final class BodyRights {
   /** Adds what other bodies need, if an actor is their caller. */
   public void add(BodyRights others, Actor caller) {
     others.parts.forEach(each -> parts.add(each.as(caller)));
-    others.drawing.forEach(each -> drawing.add(each.calledBy(caller)));
   }
 
-  void addQuery(String sql, Mentions mentions, Actor actor) throws SQLException {
+  void addQuery(ParsedStatement query, Mentions mentions, Actor actor) throws SQLException {
+    String sql = query.sql();
     for (String table : tablesIn(sql, mentions)) {
       parts.add(RequiredRights.toUse(table, Privilege.SELECT.bit()).as(actor));
     }
     parts.add(forBuiltIns(sql).as(actor));
-    if (SqlNames.lower(sql).matches("(?s).*next(val|\\s+value).*")) {
-      drawing.add(actor);
+    parts.add(toDrawAllIn(query).as(actor));
+  }
+
+  /** Returns what is needed for the sequences from which a query takes numbers. */
+  private RequiredRights toDrawAllIn(ParsedStatement query) throws SQLException {
+    List<Expression> nodes = new ArrayList<>();
+    new TreeWalker<SQLException>() {
+      @Override
+      public void expression(Expression node) throws SQLException {
+        nodes.add(node);
+        super.expression(node);
+      }
+    }.statement(query.tree());
+    List<RequiredRights> all = new ArrayList<>();
+    for (Expression node : nodes) {
+      if (node.form() == Expression.Form.NEXT_VALUE || node.isCallOf(NextValueFunction.NAME)) {
+        all.add(toDraw(node));
+      }
     }
+    return RequiredRights.all(all);
+  }
+
+  private RequiredRights toDraw(Expression call) throws SQLException {
+    String name;
+    try {
+      name = SequenceNames.takenBy(call, catalog);
+    } catch (StatementException reportedByTheTranslation) {
+      return RequiredRights.CREATE;
+    }
+    if (name == null) {
+      return RequiredRights.CREATE;
+    }
+    Sequence sequence = catalog.sequences().find(name);
+    return sequence != null && sequence.isCounter()
+        ? RequiredRights.toUse(sequence.table(), Privilege.INSERT.bit())
+        : RequiredRights.toUse(name, Privilege.USAGE.bit());
   }
 
   public boolean isEmpty() {
-    return drawing.isEmpty() && required(Set.of()).demands().isEmpty();
+    return required().demands().isEmpty();
   }
 
-  /** Whether a body takes numbers, so that {@link #required} needs the sequences. */
-  public boolean draws() {
-    return !drawing.isEmpty();
-  }
-
-  /** Returns all rights, given the sequences from which the bodies take numbers. */
-  public RequiredRights required(Set<String> sequences) {
-    List<RequiredRights> all = new ArrayList<>(parts);
-    for (Actor actor : drawing) {
-      sequences.forEach(
-          each -> all.add(RequiredRights.toUse(each, Privilege.USAGE.bit()).as(actor)));
-    }
-    return RequiredRights.all(all);
+  public RequiredRights required() {
+    return RequiredRights.all(parts);
   }
 
   private Set<String> tablesIn(String sql, Mentions mentions) throws SQLException {
@@ -130,7 +153,7 @@ public final class BodyRights {
     return RequiredRights.NOTHING;
   }
 
-  /** Returns what a query with stored names needs, apart from its sequences. */
+  /** Returns what a query with stored names needs. */
   public static RequiredRights ofQuery(
       String sql, Namespace caller, Catalog catalog, Translator translator)
       throws StatementException, SQLException {
@@ -139,8 +162,8 @@ public final class BodyRights {
         VariableResolver.parse(RoutineCall.withPositionalArguments(sql, catalog.routines())),
         caller);
     ParsedStatement query = VariableResolver.parse(sql);
-    folding.rights().addQuery(sql, MentionBinder.of(query, catalog), Actor.CALLER);
-    return folding.rights().required(Set.of());
+    folding.rights().addQuery(query, MentionBinder.of(query, catalog), Actor.CALLER);
+    return folding.rights().required();
   }
 
   /** Returns what is needed for all that is folded into a query. */
@@ -148,7 +171,7 @@ public final class BodyRights {
       throws StatementException, SQLException {
     FunctionFolding folding = new FunctionFolding(catalog, translator);
     folding.calledBy(sql);
-    return folding.rights().required(Set.of());
+    return folding.rights().required();
   }
 
   /** Returns what is needed to call each routine that a definition or one of its domains names. */
@@ -183,7 +206,7 @@ public final class BodyRights {
     } catch (StatementException cannotBeFolded) {
       // Then no definition can run it. What has been collected so far still counts.
     }
-    return stack.rights().required(Set.of());
+    return stack.rights().required();
   }
 
   /** Tells a view's own tables from those of its functions, which its stored form mixes. */
@@ -214,8 +237,21 @@ public final class BodyRights {
       }
     }
     finder.add(forBuiltIns(stored));
+    Set<String> drawn = NextValueFunction.calledBy(StatementShape.of(stored));
+    RequiredRights ownDraws =
+        written == null ? RequiredRights.NOTHING : finder.toDrawAllIn(written);
+    for (String sequence : drawn == null ? Set.<String>of() : new TreeSet<>(drawn)) {
+      Need toDraw = new Need.OnObject(sequence, Privilege.USAGE.bit());
+      if (includes(ownDraws, toDraw) || !includes(calls, toDraw)) {
+        finder.add(RequiredRights.of(toDraw));
+      }
+    }
     tables.forEach(table -> finder.add(RequiredRights.on(table, Privilege.SELECT.bit())));
-    return new OfView(finder.required(Set.of()), calls);
+    return new OfView(finder.required(), calls);
+  }
+
+  private static boolean includes(RequiredRights rights, Need need) {
+    return rights.demands().stream().anyMatch(each -> each.need().equals(need));
   }
 
   private static RequiredRights callsOf(SchemaObject view, Catalog catalog, Translator translator)

@@ -115,7 +115,7 @@ record CallStack(
         ParsedStatement.of(PathConstants.writtenInto(ofOwner, namespace), Dialect.EXTENDED);
     Mentions mentions = MentionBinder.of(statement, catalog());
     reads.add(mentions);
-    rights.addQuery(statement.sql(), mentions, actor);
+    rights.addQuery(statement, mentions, actor);
     return folding.fold(AggregateAnchors.addedTo(statement, catalog()), this, variables);
   }
 

@@ -44,7 +44,7 @@ record InlinedView(
         rights.add(RequiredRights.of(new Need.ToSelectAlone(SqlNames.lower(view.name()))));
       }
       rights.addQuery(
-          view.writtenText(),
+          view.parsedWritten(),
           MentionBinder.of(view.parsedWritten(), folding.catalog()),
           Actor.CALLER);
       return new InlinedView(source, view.name(), query, rights, folding.catalog());
