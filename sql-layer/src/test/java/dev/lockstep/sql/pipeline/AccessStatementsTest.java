@@ -222,7 +222,7 @@ class AccessStatementsTest {
         "INSERT INTO orders VALUES (1, 1) ON CONFLICT DO UPDATE SET item = 2 | orders=7",
         "UPDATE orders SET item = 1                         | orders=4",
         "UPDATE orders SET item = id                        | orders=5",
-        "UPDATE orders SET item = x FROM log                | log=1,orders=5",
+        "UPDATE orders SET item = x FROM log                | log=1,orders=4",
         "DELETE FROM orders                                 | orders=8",
         "DELETE FROM orders WHERE id = 1                    | orders=9",
         "DELETE FROM log                                    | log=8",
