@@ -4,6 +4,7 @@ import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.Mention;
 import dev.lockstep.sql.catalog.Mentions;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.ddl.mode.Dependents;
 import dev.lockstep.sql.ddl.source.TableText;
 import dev.lockstep.sql.ddl.source.TextChanges;
@@ -75,14 +76,22 @@ public record WrittenObjects(Catalog catalog, TextChanges texts, Workspace works
     if (!new Dependents(catalog).uses(view, table)) {
       return Use.NONE;
     }
-    Mentions mentions = MentionBinder.ofDefinition(catalog.schema().object(view), catalog);
+    SchemaObject object = catalog.schema().object(view);
+    Mentions mentions = MentionBinder.ofDefinition(object, catalog);
+    // The stored form also has the bodies of the view's functions.
+    boolean mayUseInBody =
+        catalog.isTable(table) && object.usedNames().stream().anyMatch(catalog.routines()::has);
     if (column == null) {
-      return mentions.tables().contains(SqlNames.lower(table)) ? Use.NAME : Use.NONE;
+      return mayUseInBody || mentions.tables().contains(SqlNames.lower(table))
+          ? Use.NAME
+          : Use.NONE;
     }
     Set<Mention.Way> ways = mentions.waysOf(table, column);
     if (ways.contains(Mention.Way.NAME) || ways.contains(Mention.Way.MATCH)) {
       return Use.NAME;
     }
-    return ways.isEmpty() ? Use.NONE : Use.STAR;
+    boolean isInBody =
+        mayUseInBody && !MentionBinder.ofStored(object, catalog).waysOf(table, column).isEmpty();
+    return ways.isEmpty() && !isInBody ? Use.NONE : Use.STAR;
   }
 }
