@@ -1,6 +1,5 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.protocol.SessionSettings;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
@@ -120,13 +119,18 @@ final class DefinitionRunner {
     return result;
   }
 
-  private void prepareOwners(StatementCommand statement) throws SQLException {
+  private void prepareOwners(StatementCommand statement) throws SQLException, StatementRefused {
     String sql = statement.call().sql();
-    SessionSettings settings = statement.session().settings();
-    if (!settings.isEmpty()) {
-      creator = SettingFunction.currentUser(settings::get);
-    }
     Connection sqlite = connection.writer().connection();
+    String role = statement.session().settings().get(SettingFunction.CREATOR);
+    if (role != null && !role.equals(creator)) {
+      // The role may have been dropped since the leader checked its rights.
+      if (!role.equals(AccessRow.BUILT_IN_OWNER) && !RoleList.read(sqlite).has(role)) {
+        throw new StatementRefused(
+            SqlState.UNDEFINED_OBJECT.code(), "role \"%s\" does not exist".formatted(role));
+      }
+      creator = role;
+    }
     if (!Ownership.isUsedBy(sql)) {
       if (sql.equals(Ownership.SETTLE)) {
         settleOwners();

@@ -14,6 +14,7 @@ import dev.lockstep.sql.catalog.ClientOptions;
 import dev.lockstep.sql.pipeline.StatementAnalyzer;
 import dev.lockstep.sql.runtime.FirstFormat;
 import dev.lockstep.sql.runtime.access.AccessList;
+import dev.lockstep.sql.runtime.access.AccessRow;
 import dev.lockstep.sql.runtime.access.Privilege;
 import dev.lockstep.sql.runtime.access.Rights;
 import dev.lockstep.sql.runtime.access.Securable;
@@ -182,11 +183,12 @@ public final class ClientTraits {
   /** Converts a plan of this client to the form that is stored in a log entry. */
   public List<StatementCommand> commands(Plan plan, long maxRows) {
     return PlanCommands.of(
-        plan,
-        maxRows,
-        session(plan.settings()),
-        hasOwners(),
-        user.isLocal() || role(plan.settings()) != null);
+        plan, maxRows, session(plan.settings()), hasOwners() ? creator(plan.settings()) : null);
+  }
+
+  private String creator(SessionSettings changed) {
+    return Objects.requireNonNullElse(
+        role(changed), user.isLocal() ? user.name() : AccessRow.BUILT_IN_OWNER);
   }
 
   /** Returns why the node cannot serve a request with these settings, or null. */

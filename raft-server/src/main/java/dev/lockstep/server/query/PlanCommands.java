@@ -23,33 +23,34 @@ final class PlanCommands {
    * Converts the plan's statements to the form that is stored in a Raft log entry.
    *
    * @param session the client's session, of which each statement gets what it can read
-   * @param keepsOwners whether the format has owners
-   * @param isOfRole whether a role of the database sends the plan. Its first definition then
-   *     carries the settings, from which replicas take the owner of new objects
+   * @param creator the owner of new objects, or null if the format has no owners
    */
   static List<StatementCommand> of(
-      Plan plan, long maxRows, SessionContext session, boolean keepsOwners, boolean isOfRole) {
+      Plan plan, long maxRows, SessionContext session, String creator) {
     List<Statement> statements = plan.statements();
     List<StatementCommand> commands = new ArrayList<>(statements.size());
     int roomForTexts = Limits.STATEMENTS_MAX - requiredCount(statements);
     boolean definesSettingReader = definesSettingReader(statements);
-    boolean lacksCreator = keepsOwners && isOfRole;
+    boolean lacksCreator = true;
     for (Statement statement : statements) {
-      boolean isFirstDefinition = lacksCreator && statement.analyzed().kind() == StatementKind.DDL;
-      lacksCreator &= !isFirstDefinition;
+      SessionContext needed = neededBy(statement.analyzed(), session, definesSettingReader);
+      if (creator != null && kind(statement.analyzed()) == StatementCommand.Kind.DEFINITION) {
+        boolean isFirst = lacksCreator && statement.analyzed().kind() == StatementKind.DDL;
+        lacksCreator &= !isFirst;
+        needed = withCreator(needed, creator, isFirst);
+      }
       StatementCommand command =
           new StatementCommand(
                   statement.call(),
                   kind(statement.analyzed()),
                   rows(statement.analyzed()),
                   maxRows,
-                  neededBy(
-                      statement.analyzed(), session, definesSettingReader || isFirstDefinition))
+                  needed)
               .withPlain(statement.analyzed().plain());
       commands.add(command.withTableDigest(statement.tableDigest()));
       for (String update : statement.textUpdates()) {
         if (Ownership.isUpdate(update)
-            ? keepsOwners
+            ? creator != null
             : !WrittenTexts.isUpdate(update) || roomForTexts-- > 0) {
           commands.add(
               new StatementCommand(new StatementCall(update), StatementCommand.Kind.DEFINITION));
@@ -86,6 +87,13 @@ final class PlanCommands {
       }
     }
     return false;
+  }
+
+  /** The first definition names the creator. In the others, it replaces a client's own value. */
+  private static SessionContext withCreator(SessionContext session, String role, boolean isFirst) {
+    return isFirst || !session.settings().isEmpty()
+        ? new SessionContext(session.zone(), session.settings().with(SettingFunction.CREATOR, role))
+        : session;
   }
 
   private static SessionContext neededBy(

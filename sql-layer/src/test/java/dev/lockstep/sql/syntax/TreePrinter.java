@@ -738,7 +738,7 @@ final class TreePrinter {
                 n.grantees(),
                 privileges(n.privileges()),
                 "ON",
-                n.subject().name(),
+                n.subject() == RightsCommand.Subject.TABLE ? "" : n.subject().name(),
                 n.names()));
     add(
         RightsCommand.OnAll.class,

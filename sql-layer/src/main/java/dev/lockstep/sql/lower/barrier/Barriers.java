@@ -48,7 +48,7 @@ public final class Barriers extends TreeWalker<RuntimeException> {
   public static String addedTo(SqliteText text, Catalog catalog)
       throws StatementException, SQLException {
     StatementShape shape = text.shape();
-    if (!mayReadView(shape, catalog.schema())) {
+    if (!mayReadView(shape, catalog)) {
       return shape.sql();
     } else if (text.tree() == null) {
       throw Refusal.unsupported("this syntax in a statement that reads a view");
@@ -78,13 +78,14 @@ public final class Barriers extends TreeWalker<RuntimeException> {
     }
   }
 
-  private static boolean mayReadView(StatementShape shape, Schema schema) {
+  /** Reads the schema only if need be, since each definition of a long script outdates it. */
+  private static boolean mayReadView(StatementShape shape, Catalog catalog) throws SQLException {
     boolean isAfterSource = false;
     for (int i = 0; i < shape.tokens().size(); i++) {
       SqlToken token = shape.tokens().get(i);
       // SQLite takes a string for a name where it expects one.
       if (isAfterSource && (token.isName() || token.type() == SqlToken.Type.STRING)) {
-        SchemaObject named = schema.relation(token.unquoted(shape.sql()));
+        SchemaObject named = catalog.schema().relation(token.unquoted(shape.sql()));
         if (named != null && named.kind().isQuery()) {
           return true;
         }

@@ -107,15 +107,11 @@ public final class Ownership {
 
   private void settle(String creator) throws SQLException {
     AccessRow.deleteAll(rows.stream().filter(row -> !hasObject(row, objects)).toList(), connection);
-    boolean isRole =
-        rows.stream()
-            .anyMatch(row -> row.kind().equals(AccessRow.USER) && row.grantee().equals(creator));
-    String owner = isRole ? creator : AccessRow.BUILT_IN_OWNER;
     List<AccessRow> defaults = rows.stream().filter(AccessRow::coversNewObjects).toList();
     List<AccessRow> added = new ArrayList<>();
     for (Securable object : withoutOwner()) {
-      added.addAll(firstRights(object, owner));
-      added.addAll(defaultRights(object, owner, defaults));
+      added.addAll(firstRights(object, creator));
+      added.addAll(defaultRights(object, creator, defaults));
     }
     AccessRow.addAll(added, connection);
   }

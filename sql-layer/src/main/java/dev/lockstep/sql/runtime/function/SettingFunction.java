@@ -23,6 +23,9 @@ public final class SettingFunction extends JavaFunction {
   /** The setting with the name of the client's user. Only the node gives it a value. */
   public static final String USER = "session_authorization";
 
+  /** The setting with the role that owns what a definition creates. The node gives it a value. */
+  public static final String CREATOR = "lockstep.creator";
+
   /** The setting with Lockstep's version. Only the node gives it a value. */
   public static final String VERSION = "lockstep.version";
 
