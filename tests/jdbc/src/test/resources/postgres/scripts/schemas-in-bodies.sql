@@ -310,5 +310,14 @@ SELECT * FROM tenant.chosen_once
 SELECT * FROM tenant.rates
 > rated int4
 > 10
+-- A sequence that is named with its schema stays that one, also behind a cast.
+CREATE SEQUENCE public.number START 10
+CREATE SEQUENCE tenant.number START 20
+CREATE TABLE tenant.numbered (a bigint, b bigint)
+CREATE FUNCTION tenant.number_row() RETURNS trigger LANGUAGE plpgsql SET search_path TO tenant AS $$ BEGIN NEW.a := nextval('public.number'::regclass); NEW.b := nextval('tenant.number'::regclass); RETURN NEW; END $$
+CREATE TRIGGER number_row BEFORE INSERT ON tenant.numbered FOR EACH ROW EXECUTE FUNCTION tenant.number_row()
+INSERT INTO tenant.numbered VALUES (0, 0) RETURNING a, b
+> a int8 | b int8
+> 10 | 20
 DROP VIEW around
 DROP SCHEMA tenant, tools CASCADE

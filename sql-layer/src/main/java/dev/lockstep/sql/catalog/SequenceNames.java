@@ -21,7 +21,15 @@ import java.util.Set;
 public final class SequenceNames {
   private static final String SERIAL_SEQUENCE = "pg_get_serial_sequence";
 
+  private static final Set<String> TAKE_RELATIONS =
+      Set.of("nextval", "currval", "setval", SERIAL_SEQUENCE);
+
   private SequenceNames() {}
+
+  /** Whether the first argument of a function is the name of a sequence or of its table. */
+  public static boolean takesRelation(String function) {
+    return TAKE_RELATIONS.contains(SqlNames.lower(function));
+  }
 
   /** Returns a sequence of the standard mode, or throws. */
   public static Sequence require(String name, Catalog catalog)

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.resolve;
 
 import dev.lockstep.sql.catalog.Namespace.Space;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.resolve.StatementNames.Name;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Expression;
@@ -12,8 +13,6 @@ import java.util.Set;
 
 /** Resolves the functions, types and sequences that one node of an expression names. */
 record OperationNames(StatementNames names, Words words) {
-  private static final Set<String> TAKE_RELATIONS =
-      Set.of("nextval", "currval", "setval", "pg_get_serial_sequence");
 
   OperationNames(StatementNames names) {
     this(names, names.words);
@@ -38,7 +37,7 @@ record OperationNames(StatementNames names, Words words) {
       return;
     }
     String function = names.useOrBuiltIn(names.at(first), Space.ROUTINE);
-    if (TAKE_RELATIONS.contains(SqlNames.lower(function)) && !call.operands().isEmpty()) {
+    if (SequenceNames.takesRelation(function) && !call.operands().isEmpty()) {
       relationIn(call.operand(0));
     }
   }

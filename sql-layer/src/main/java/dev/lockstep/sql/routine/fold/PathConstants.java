@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.fold;
 
 import dev.lockstep.sql.catalog.Namespace;
+import dev.lockstep.sql.catalog.SequenceNames;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.Dialect;
 import dev.lockstep.sql.syntax.EditedText;
@@ -41,6 +42,11 @@ final class PathConstants extends TreeWalker<RuntimeException> {
 
   @Override
   public void expression(Expression node) {
+    if (node.form() == Form.CALL && SequenceNames.takesRelation(node.name())) {
+      // The first argument has been resolved with the names.
+      node.operands().stream().skip(1).forEach(this::expression);
+      return;
+    }
     super.expression(node);
     if (node.isWord("current_schema")
         || (node.isCallOf("current_schema") && node.operands().isEmpty())) {
