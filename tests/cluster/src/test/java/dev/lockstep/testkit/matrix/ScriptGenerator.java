@@ -11,7 +11,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +20,11 @@ import java.util.stream.Stream;
  * it often grants a privilege and tries again, so that it finds the least rights that suffice.
  */
 final class ScriptGenerator {
+  /** Runs a step in both databases, and returns PostgreSQL's outcome. */
+  interface Runner {
+    Outcome run(Step step);
+  }
+
   private static final List<Kind> KINDS =
       Stream.of(Kind.values())
           .flatMap(kind -> Collections.nCopies(kind.weight, kind).stream())
@@ -55,7 +59,7 @@ final class ScriptGenerator {
 
   private final Choices c;
   private final PostgresDatabase postgres;
-  private final Function<Step, Outcome> runner;
+  private final Runner runner;
   private final Set<Kind> allowed = EnumSet.noneOf(Kind.class);
   private final Set<Kind> denied = EnumSet.noneOf(Kind.class);
   private Catalog catalog;
@@ -65,7 +69,7 @@ final class ScriptGenerator {
    *
    * @param runner runs a step, and returns PostgreSQL's last outcome
    */
-  ScriptGenerator(long seed, PostgresDatabase postgres, Function<Step, Outcome> runner) {
+  ScriptGenerator(long seed, PostgresDatabase postgres, Runner runner) {
     this.c = new Choices(seed);
     this.postgres = postgres;
     this.runner = runner;
@@ -98,7 +102,7 @@ final class ScriptGenerator {
       }
     }
     for (Entry table : catalog.all(Uses.READABLE)) {
-      runner.apply(Step.of(Step.SUPERUSER, "SELECT id, n FROM " + table));
+      runner.run(Step.of(Step.SUPERUSER, "SELECT id, n FROM " + table));
     }
   }
 
@@ -130,13 +134,13 @@ final class ScriptGenerator {
   }
 
   private Outcome run(Step step) {
-    Outcome outcome = runner.apply(step);
+    Outcome outcome = runner.run(step);
     if (step.statements().size() == 1 && (outcome.isAllowed() || outcome.isDenied())) {
       (outcome.isAllowed() ? allowed : denied).add(step.statements().getFirst().kind());
     }
     if (outcome.isAllowed() && step.form() != Form.ROLLED_BACK) {
       catalog = postgres.catalog();
-      catalog.grantsForKeys().forEach(grant -> runner.apply(Step.of(Step.SUPERUSER, grant)));
+      catalog.grantsForKeys().forEach(grant -> runner.run(Step.of(Step.SUPERUSER, grant)));
       if (step.texts().stream().anyMatch(sql -> sql.matches("(DELETE|TRUNCATE|CREATE TABLE).*"))) {
         refill();
       }
@@ -149,7 +153,7 @@ final class ScriptGenerator {
     catalog.all(Catalog.TABLE).stream()
         .sorted(Comparator.comparingInt(Entry::rank))
         .filter(table -> !postgres.hasFirstRow(table))
-        .forEach(table -> runner.apply(refillOf(table)));
+        .forEach(table -> runner.run(refillOf(table)));
   }
 
   private Step refillOf(Entry table) {
