@@ -156,6 +156,10 @@ final class DefinitionRunner {
   private void requireOwners() throws SQLException, StatementRefused {
     Optional<Securable> orphan = Ownership.orphanIn(connection.writer().connection());
     if (orphan.isPresent()) {
+      // REASSIGN OWNED would not help the last administrator.
+      if (!connection.cluster().readUsers().hasAdministrator()) {
+        throw StatementRefused.noAdministrator();
+      }
       throw new StatementRefused(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),
           "the role is the owner of %s; run REASSIGN OWNED first, or drop what it owns"
