@@ -1,5 +1,6 @@
 package dev.lockstep.server.query;
 
+import java.util.concurrent.atomic.AtomicReference;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -64,6 +65,15 @@ public final class Freshness {
   private volatile long freshSinceNanos;
 
   private volatile boolean everFresh;
+
+  /**
+   * The earliest read index that a read has passed without waiting, or null. It shows that the node
+   * is fresh only once it is applied.
+   */
+  private final AtomicReference<Confirmation> passed = new AtomicReference<>();
+
+  /** The log up to {@code index} holds all writes that were committed before {@code askedNanos}. */
+  private record Confirmation(long askedNanos, long index) {}
 
   public Freshness(ServedDatabase database) {
     this.database = database;
@@ -139,9 +149,11 @@ public final class Freshness {
     if (queries != null && !read.applied.isDone()) {
       StateVersion sufficient = awaitOrPass(request, read, queries);
       if (sufficient != null) {
-        // The unapplied writes do not touch this read's tables, so stop waiting. Leave
-        // freshSinceNanos unchanged, because other tables may still be out of date.
+        // The unapplied writes do not touch this read's tables, so stop waiting. Other tables may
+        // still be out of date.
         read.withdraw.run();
+        settlePassed();
+        passed.compareAndSet(null, new Confirmation(askedNanos, read.index));
         return sufficient.index();
       }
     }
@@ -149,11 +161,23 @@ public final class Freshness {
     if (failure != null) {
       throw new RefusedException(database.failureOfRead(failure));
     }
-    if (!everFresh || askedNanos - freshSinceNanos > 0) {
-      freshSinceNanos = askedNanos;
+    wasFreshAt(askedNanos);
+    return database.replica().appliedIndex();
+  }
+
+  private void wasFreshAt(long nanos) {
+    if (!everFresh || nanos - freshSinceNanos > 0) {
+      freshSinceNanos = nanos;
       everFresh = true;
     }
-    return database.replica().appliedIndex();
+  }
+
+  private void settlePassed() {
+    Confirmation confirmation = passed.get();
+    if (confirmation != null && confirmation.index() <= database.replica().appliedIndex()) {
+      wasFreshAt(confirmation.askedNanos());
+      passed.compareAndSet(confirmation, null);
+    }
   }
 
   /**
@@ -196,6 +220,7 @@ public final class Freshness {
   }
 
   private boolean isFreshWithin(long millis) {
+    settlePassed();
     return everFresh && System.nanoTime() - freshSinceNanos <= millis * 1_000_000;
   }
 

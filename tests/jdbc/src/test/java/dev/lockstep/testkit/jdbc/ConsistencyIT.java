@@ -45,6 +45,8 @@ final class ConsistencyIT {
   void start() throws Exception {
     cluster = LocalCluster.start(directory, 3);
     leader = cluster.awaitLeader(PATIENCE);
+    // A read at a node that is held back would also wait for the statistics of a new table.
+    write("ALTER DATABASE SET auto_analyze = off");
     write("CREATE TABLE mark (n INTEGER)");
     write("INSERT INTO mark VALUES (1)");
     for (String id : cluster.running()) {
@@ -118,6 +120,17 @@ final class ConsistencyIT {
         });
   }
 
+  /** Waits until the node has applied all that is committed now. No read is involved. */
+  private void catchUp(String node) throws SQLException {
+    write("DELETE FROM mark WHERE n = 0");
+    long committed = appliedIndex(leader);
+    await().atMost(PATIENCE).until(() -> appliedIndex(node) >= committed);
+  }
+
+  private long appliedIndex(String node) {
+    return Long.parseLong(cluster.status(node).values().get("applied.index"));
+  }
+
   private Future<Integer> begunToRead(Connection reader, String node) {
     int openBefore = openRequests(node);
     Future<Integer> read = threads.submit(() -> newest(reader));
@@ -169,6 +182,24 @@ final class ConsistencyIT {
   void boundedAsksNobodyWithinItsBound(boolean inTransactions) throws Exception {
     try (Connection reader = reader(behind, "bounded&maxStaleness=60m", inTransactions)) {
       assertThat(newest(reader)).isEqualTo(1);
+      catchUp(behind);
+      cluster.partition(behind);
+      write("INSERT INTO mark VALUES (2)");
+      assertThat(newest(reader)).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void boundedAsksNobodyAfterAReadThatPassedAWrite(boolean inTransactions) throws Exception {
+    write("CREATE TABLE other (n INTEGER)");
+    catchUp(behind);
+    try (Connection reader = reader(behind, "bounded&maxStaleness=60m", inTransactions)) {
+      holdBack(behind);
+      write("INSERT INTO other VALUES (1)");
+      assertThat(newest(reader)).isEqualTo(1);
+      applyAgain.countDown();
+      catchUp(behind);
       cluster.partition(behind);
       write("INSERT INTO mark VALUES (2)");
       assertThat(newest(reader)).isEqualTo(1);
