@@ -73,6 +73,20 @@ final class MigrationTest {
   }
 
   @Test
+  void currentUserOfAViewComesToFollowTheRole() throws Exception {
+    String view = "CREATE VIEW %s AS SELECT %s AS who";
+    String login = "(lockstep_setting('session_authorization', FALSE))";
+    db.plant(view.formatted("me", login), view.formatted("me", "current_user"), "POSTGRESQL");
+    db.plant(view.formatted("own", login), view.formatted("own", "session_user"), "POSTGRESQL");
+    assertThat(db.migrations()).containsExactly("ALTER VIEW \"me\" MIGRATE");
+
+    assertThat(migrate()).isEmpty();
+
+    assertThat(view("me").stored().sql()).contains("lockstep_setting('role'");
+    assertThat(db.migrations()).isEmpty();
+  }
+
+  @Test
   void defaultOfADomainIsMigratedOnce() throws Exception {
     db.run("CREATE DOMAIN stamp AS timestamp DEFAULT now()");
     db.plant(

@@ -109,7 +109,6 @@ final class Interpreter {
     openCalls[routine]++;
     SessionContext ofCaller = statements.session();
     try {
-      actAsOwnerOf(called.routine.definer());
       for (int i = 0; i < arguments.length; i++) {
         frame.set(i, arguments[i]);
       }
@@ -126,7 +125,7 @@ final class Interpreter {
   /** Settings that an entry has left out stay so, and then no statement can read them. */
   private void actAsOwnerOf(String definer) throws SQLException {
     SessionContext session = statements.session();
-    if (definer.isEmpty() || session.settings().isEmpty()) {
+    if (session.settings().isEmpty()) {
       return;
     }
     if (!owners.containsKey(definer)) {
@@ -196,6 +195,8 @@ final class Interpreter {
       frame.emit(row);
     } else if (any instanceof Op.CountCalls op) {
       frame.set(op.into(), op.routines().stream().mapToLong(each -> openCalls[each]).sum());
+    } else if (any instanceof Op.ActAsOwner op) {
+      actAsOwnerOf(op.definer());
     } else if (any instanceof Op.OnDeferred op) {
       deferred.execute(op, frame);
     } else if (any instanceof Op.Raise op) {

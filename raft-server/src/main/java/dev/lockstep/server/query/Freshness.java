@@ -1,6 +1,5 @@
 package dev.lockstep.server.query;
 
-import java.util.concurrent.atomic.AtomicReference;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -17,6 +16,7 @@ import dev.lockstep.sql.facts.bytecode.StatementCost.Loops;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -26,6 +26,7 @@ import dev.lockstep.sql.syntax.SqlParser;
 import dev.lockstep.sql.syntax.text.Span;
 import dev.lockstep.sql.syntax.text.SqlNames;
 import dev.lockstep.sql.syntax.text.Words;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Gives the views and triggers of earlier releases, and of SQLite's kind, the present translation.
@@ -99,7 +101,19 @@ public final class Migration {
             && !truthfulDefaults(object, catalog).isEmpty()
         : object.hasOldPath()
             || ((!object.row().hasPresentDialect() || lacksBarriers(object, catalog))
-                && hasSource(object));
+                && hasSource(object))
+            || ignoresRole(object);
+  }
+
+  /** Up to 0.5.0, {@code current_user} was translated like {@code session_user}. */
+  private static boolean ignoresRole(SchemaObject object) {
+    String stored = object.stored().sql();
+    if (!Paraphrases.readsLogin(stored) || Paraphrases.readsUser(stored) || !hasSource(object)) {
+      return false;
+    }
+    Words words = Words.of(object.writtenText());
+    return IntStream.range(0, words.size())
+        .anyMatch(i -> words.isOneOf(i, "CURRENT_USER", "CURRENT_ROLE", "USER"));
   }
 
   /** An object of 0.5.0 has none, and one that relied on an index may need them once it is gone. */

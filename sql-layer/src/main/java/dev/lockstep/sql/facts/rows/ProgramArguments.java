@@ -106,7 +106,8 @@ public final class ProgramArguments {
       case Op.CountCalls op -> Stream.of(op.into());
       case Op.Answer _, Op.Charge _, Op.Jump _, Op.JumpUnless _, Op.Return _, Op.Emit _ ->
           Stream.empty();
-      case Op.Raise _, Op.EndTry _, Op.Reraise _, Op.OnDeferred _ -> Stream.empty();
+      case Op.Raise _, Op.EndTry _, Op.Reraise _, Op.OnDeferred _, Op.ActAsOwner _ ->
+          Stream.empty();
     };
   }
 }

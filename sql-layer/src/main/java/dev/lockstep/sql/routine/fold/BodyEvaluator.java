@@ -85,13 +85,15 @@ abstract class BodyEvaluator {
   }
 
   final String expression(String written) throws StatementException, SQLException {
-    return storedExpression(NameResolution.ofExpression(written, stack.namespace()));
+    return storedExpression(NameResolution.ofExpression(written, stack.namespace()), stack);
   }
 
   /** Like {@link #expression}, for a text that has stored names. */
-  final String storedExpression(String named) throws StatementException, SQLException {
+  final String storedExpression(String named, CallStack place)
+      throws StatementException, SQLException {
     String sql = VariableResolver.inExpression(positional(named), catalog, variables, conflict());
-    return stack.foldValue(sql, variables.types());
+    checkUser("SELECT (" + sql + ")", place);
+    return place.foldValue(sql, variables.types());
   }
 
   final BodyQuery query(String written) throws StatementException, SQLException {
@@ -102,7 +104,17 @@ abstract class BodyEvaluator {
     } else if (!read.query().locks().isEmpty()) {
       throw unfoldable("locks rows");
     }
+    checkUser(sql, stack);
     return BodyQuery.of(stack.fold(sql, variables.types()), catalog);
+  }
+
+  /** Fails where a query would take the statement's user for the owner of a definer. */
+  private void checkUser(String query, CallStack place) throws StatementException, SQLException {
+    String isOtherUser = DefinerUser.misleads(query, place.definers(), catalog);
+    if (isOtherUser != null) {
+      var refusal = unfoldable("reads, as a definer, a view that depends on current_user").error();
+      path.failIf(isOtherUser, refusal.sqlState(), refusal.message() + place());
+    }
   }
 
   private String positional(String written) throws StatementException {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /**
  * The functions that are being folded into one another, outermost first.
  *
+ * @param definers those of them that decide who {@code current_user} is
  * @param namespace that of the innermost body
  * @param reads collects what all of them read
  * @param actor with whose rights the innermost body runs
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 record CallStack(
     FunctionFolding folding,
     List<Routine> routines,
+    List<Routine> definers,
     Namespace namespace,
     ReadSet reads,
     Actor actor,
@@ -45,6 +47,7 @@ record CallStack(
     return new CallStack(
         folding,
         List.of(),
+        List.of(),
         caller,
         new ReadSet(folding.catalog()),
         Actor.CALLER,
@@ -57,6 +60,7 @@ record CallStack(
   static CallStack ofDefinition(FunctionFolding folding, Namespace caller, List<Routine> entered) {
     return new CallStack(
         folding,
+        List.of(),
         List.of(),
         caller,
         new ReadSet(folding.catalog()),
@@ -85,7 +89,8 @@ record CallStack(
     rights.add(known.toCall(routine, caller));
     return new CallStack(
         folding,
-        Stream.concat(routines.stream(), Stream.of(routine)).toList(),
+        append(routines, routine),
+        routine.isSecurityDefiner() ? append(definers, routine) : definers,
         namespace.inside(routine, trigger),
         reads,
         known.inside(routine, caller),
@@ -94,9 +99,24 @@ record CallStack(
         avoidsSubqueries);
   }
 
+  private static List<Routine> append(List<Routine> list, Routine last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
+  }
+
   CallStack as(Actor other) {
     return new CallStack(
-        folding, routines, namespace, reads, other, rights, entered, avoidsSubqueries);
+        folding, routines, definers, namespace, reads, other, rights, entered, avoidsSubqueries);
+  }
+
+  /**
+   * Returns the stack for what comes before the innermost body: the defaults of its parameters, or
+   * the condition of its trigger. There, {@code current_user} is still the caller.
+   */
+  CallStack beforeBody() {
+    List<Routine> outer =
+        routine().isSecurityDefiner() ? definers.subList(0, definers.size() - 1) : definers;
+    return new CallStack(
+        folding, routines, outer, namespace, reads, actor, rights, entered, avoidsSubqueries);
   }
 
   Routine routine() {
@@ -110,7 +130,7 @@ record CallStack(
   /** Folds the calls in a query of the innermost body, whose variables have been replaced. */
   String fold(String query, Map<String, SqlType> variables)
       throws StatementException, SQLException {
-    String ofOwner = DefinerUser.writtenInto(query, routines, catalog());
+    String ofOwner = DefinerUser.writtenInto(query, definers, catalog());
     ParsedStatement statement =
         ParsedStatement.of(PathConstants.writtenInto(ofOwner, namespace), Dialect.EXTENDED);
     Mentions mentions = MentionBinder.of(statement, catalog());

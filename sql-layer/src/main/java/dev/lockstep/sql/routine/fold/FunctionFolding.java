@@ -179,7 +179,7 @@ public final class FunctionFolding {
         List<String> arguments = RoutineCall.withDefaults(routine, given);
         for (int i = 0; i < arguments.size(); i++) {
           if (i >= given.size() || given.get(i) == null) {
-            arguments.set(i, inner.foldValue(arguments.get(i), Map.of()));
+            arguments.set(i, inner.beforeBody().foldValue(arguments.get(i), Map.of()));
           }
         }
         String row = columnOfRow(call, found);

@@ -4,10 +4,12 @@ import dev.lockstep.sql.bind.MentionBinder;
 import dev.lockstep.sql.catalog.Catalog;
 import dev.lockstep.sql.catalog.CatalogTable;
 import dev.lockstep.sql.catalog.Mentions;
+import dev.lockstep.sql.catalog.SchemaObject;
 import dev.lockstep.sql.runtime.error.Refusal;
 import dev.lockstep.sql.runtime.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.text.SqlNames;
+import dev.lockstep.sql.type.paraphrase.Paraphrases;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +23,7 @@ final class ReadSet {
   private final Catalog catalog;
   private final Set<String> tables = new TreeSet<>(SqlNames.ORDER);
   private final List<Mentions> queries = new ArrayList<>();
+  private boolean hasViewOfUser;
 
   ReadSet(Catalog catalog) {
     this.catalog = catalog;
@@ -31,9 +34,16 @@ final class ReadSet {
     for (String name : query.tables()) {
       CatalogTable table = catalog.table(name);
       if (table != null && tables.add(name) && table.view() != null) {
-        add(MentionBinder.ofStored(catalog.schema().relation(name), catalog));
+        SchemaObject view = catalog.schema().relation(name);
+        hasViewOfUser |= Paraphrases.readsUser(view.stored().sql());
+        add(MentionBinder.ofStored(view, catalog));
       }
     }
+  }
+
+  /** Whether one of the views asks for {@code current_user}. */
+  boolean hasViewOfUser() {
+    return hasViewOfUser;
   }
 
   boolean reads(String table) {

@@ -58,7 +58,7 @@ final class TriggerBody extends BodyEvaluator {
 
   void evaluate() throws StatementException, SQLException {
     if (trigger.when() != null) {
-      path.branch(storedExpression(trigger.when()));
+      path.branch(storedExpression(trigger.when(), stack.beforeBody()));
     }
     run();
     path.fail("2F005", "control reached end of trigger procedure without RETURN" + place());

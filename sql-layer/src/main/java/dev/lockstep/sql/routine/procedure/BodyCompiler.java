@@ -1,5 +1,6 @@
 package dev.lockstep.sql.routine.procedure;
 
+import dev.lockstep.sql.pipeline.statement.RoutineRights;
 import dev.lockstep.sql.routine.procedure.Assembler.Label;
 import dev.lockstep.sql.routine.variable.VariableType;
 import dev.lockstep.sql.runtime.error.Refusal;
@@ -65,6 +66,10 @@ final class BodyCompiler {
     Label end = new Label();
     if (routine.isStrict() && !inputs.isEmpty()) {
       unit.code.jumpIf(unit.anyIsNull(inputs), end);
+    }
+    if (routine.isSecurityDefiner() && !unit.program.isCheck) {
+      String id = new RoutineRights(unit.catalog.namespace().schema()).idOf(routine);
+      unit.code.add(line -> new Op.ActAsOwner(line, id));
     }
     BodyCompiler body = new BodyCompiler(unit, routine, signature, outputs);
     if (isSql) {

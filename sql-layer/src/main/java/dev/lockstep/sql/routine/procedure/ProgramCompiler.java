@@ -218,16 +218,11 @@ public final class ProgramCompiler {
                         each.name(), Objects.toString(each.type().name(), "")))
                 .toList(),
             entries.stream()
-                .map(entry ->
-                    entry
-                        .unit()
-                        .code
-                        .finish(entry.name(), catchesOthers)
-                        .asDefiner(asksForUser ? entry.unit().definer : ""))
+                .map(entry -> entry.unit().code.finish(entry.name(), catchesOthers))
                 .toList());
     refuseHandlerOfNowait(code);
     return new ProgramFacts(
-        code,
+        asksForUser ? code : code.without(Op.ActAsOwner.class),
         parts.stream().map(this::withCostOfRepetition).toList(),
         RequiredRights.all(rights),
         needsSteps && !code.hasAnswer());

@@ -6,7 +6,6 @@ import dev.lockstep.sql.facts.bytecode.StatementCost;
 import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.pipeline.statement.ProgramFacts;
-import dev.lockstep.sql.pipeline.statement.RoutineRights;
 import dev.lockstep.sql.pipeline.statement.StatementBuilder;
 import dev.lockstep.sql.resolve.NameResolution;
 import dev.lockstep.sql.routine.trigger.Firings;
@@ -49,9 +48,6 @@ final class Unit {
   /** Who needs the rights for this routine's statements. */
   final Actor actor;
 
-  /** The id of the routine if it is SECURITY DEFINER, and else empty. */
-  final String definer;
-
   /** Gives the names in the routine's body their meaning. */
   final Namespace namespace;
 
@@ -80,10 +76,6 @@ final class Unit {
     this.catalog = program.catalog;
     this.conflict = isOfClient ? VariableConflict.USE_COLUMN : routine.variableConflict();
     this.actor = actor;
-    this.definer =
-        !isOfClient && routine.isSecurityDefiner() && !program.isCheck
-            ? new RoutineRights(catalog.namespace().schema()).idOf(routine)
-            : "";
     this.bound = new BoundValues(boundValues);
     for (int i = 0; i < boundValues; i++) {
       code.register();

@@ -235,6 +235,14 @@ public sealed interface Op {
   /** The routine for the events that a {@link Defer} queues. */
   record Receiver(String trigger, String form, int routine) {}
 
+  /**
+   * Makes the owner of a routine {@code current_user} until this call returns, unless that is the
+   * built-in owner. From format 7 on.
+   *
+   * @param definer the routine's id
+   */
+  record ActAsOwner(int line, String definer) implements Op {}
+
   /** Counts the open calls of some routines, each as often as it is listed. From format 6 on. */
   record CountCalls(int line, List<Integer> routines, int into) implements Op {}
 }

@@ -43,18 +43,11 @@ final class ProgramReader {
   }
 
   private Routine routine() {
-    String definer = "";
-    String first = word();
-    if (first.equals("DEFINER")) {
-      require(string().equals(ProgramWriter.DEFINER_MARK));
-      definer = string();
-      first = word();
-    }
-    require(first.equals("ROUTINE"));
+    require(word().equals("ROUTINE"));
     String name = string();
     registerCount = number(0, REGISTERS_MAX);
     instructionCount = size();
-    return new Routine(name, registerCount, list(instructionCount, this::instruction), definer);
+    return new Routine(name, registerCount, list(instructionCount, this::instruction));
   }
 
   private Op instruction() {
@@ -81,7 +74,10 @@ final class ProgramReader {
       case "TRY" -> new Op.Try(line, handlers(), register(), register(), register());
       case "ENDTRY" -> new Op.EndTry(line);
       case "RERAISE" -> new Op.Reraise(line, register());
-
+      case "OWNER" -> {
+        require(string().equals(ProgramWriter.DEFINER_MARK));
+        yield new Op.ActAsOwner(line, string());
+      }
       case "COUNTCALLS" ->
           new Op.CountCalls(line, list(size(), () -> number(0, routineCount - 1)), register());
       case "DEFER" -> new Op.Defer(line, string(), string(), flag(), registers());

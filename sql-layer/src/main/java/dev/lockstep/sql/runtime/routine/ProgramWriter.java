@@ -24,9 +24,6 @@ final class ProgramWriter {
     ProgramWriter writer = new ProgramWriter();
     writer.fields(program.parameters(), program.columns(), program.routines().size());
     for (RoutineProgram.Routine routine : program.routines()) {
-      if (!routine.definer().isEmpty()) {
-        writer.line("DEFINER", DEFINER_MARK, routine.definer());
-      }
       writer.line("ROUTINE", routine.name(), routine.registers(), routine.code().size());
       routine.code().forEach(writer::instruction);
     }
@@ -77,7 +74,8 @@ final class ProgramWriter {
       line("SETDEFERRED", line, op.trigger(), op.isDeferred());
     } else if (any instanceof Op.FireDeferred op) {
       line("FIREDEFERRED", line, op.receivers(), op.isFinal());
-
+    } else if (any instanceof Op.ActAsOwner op) {
+      line("OWNER", line, DEFINER_MARK, op.definer());
     } else {
       throw new IllegalArgumentException("no encoding for " + any);
     }

@@ -28,20 +28,10 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
    *
    * @param name what errors call it, such as {@code function pay(integer)}; empty to leave it out
    * @param registers how many registers it uses
-   * @param definer empty, or the id of the routine. Then its owner is {@code current_user} until it
-   *     returns, unless that is the built-in owner
    */
-  public record Routine(String name, int registers, List<Op> code, String definer) {
+  public record Routine(String name, int registers, List<Op> code) {
     public Routine {
       code = List.copyOf(code);
-    }
-
-    public Routine(String name, int registers, List<Op> code) {
-      this(name, registers, code, "");
-    }
-
-    public Routine asDefiner(String id) {
-      return new Routine(name, registers, code, id);
     }
   }
 
@@ -105,21 +95,26 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
 
   /** Returns a copy without {@link Op.Charge}, whose queries follow the plans and so statistics. */
   public RoutineProgram withoutProbes() {
-    return new RoutineProgram(
-        parameters, columns, routines.stream().map(RoutineProgram::withoutProbes).toList());
+    return without(Op.Charge.class);
   }
 
-  private static Routine withoutProbes(Routine routine) {
+  /** Returns a copy without the instructions of a kind. */
+  public RoutineProgram without(Class<? extends Op> kind) {
+    return new RoutineProgram(
+        parameters, columns, routines.stream().map(each -> without(kind, each)).toList());
+  }
+
+  private static Routine without(Class<? extends Op> kind, Routine routine) {
     List<Op> kept = new ArrayList<>();
     int[] positions = new int[routine.code().size() + 1];
     for (int i = 0; i < routine.code().size(); i++) {
-      if (!(routine.code().get(i) instanceof Op.Charge)) {
+      if (!kind.isInstance(routine.code().get(i))) {
         kept.add(routine.code().get(i));
       }
       positions[i + 1] = kept.size();
     }
     kept.replaceAll(op -> retargeted(op, positions));
-    return new Routine(routine.name(), routine.registers(), kept, routine.definer());
+    return new Routine(routine.name(), routine.registers(), kept);
   }
 
   private static Op retargeted(Op any, int[] positions) {
@@ -170,11 +165,7 @@ public record RoutineProgram(int parameters, List<Column> columns, List<Routine>
     List<Routine> mapped = new ArrayList<>();
     for (Routine each : routines) {
       mapped.add(
-          new Routine(
-              each.name(),
-              each.registers(),
-              each.code().stream().map(mapper).toList(),
-              each.definer()));
+          new Routine(each.name(), each.registers(), each.code().stream().map(mapper).toList()));
     }
     return new RoutineProgram(parameters, columns, mapped);
   }

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The paraphrases of names and expressions. Released indexes and views contain their results. */
 public final class Paraphrases {
-  private static final String SESSION_USER =
-      "(" + SettingFunction.NAME + "('" + SettingFunction.USER + "', FALSE))";
+  private static final String LOGIN = SettingFunction.NAME + "('" + SettingFunction.USER + "'";
+
+  private static final String SESSION_USER = "(" + LOGIN + ", FALSE))";
+
+  private static final String ROLE = SettingFunction.NAME + "('role'";
 
   private static final String USER =
-      "(coalesce(nullif(%s('role', FALSE), 'none'), %s))"
-          .formatted(SettingFunction.NAME, SESSION_USER);
+      "(coalesce(nullif(%s, FALSE), 'none'), %s))".formatted(ROLE, SESSION_USER);
 
   /** The functions without parentheses. SQLite does not reserve the words, so a column wins. */
   private static final Map<String, String> BARE_FUNCTIONS =
@@ -39,6 +41,16 @@ public final class Paraphrases {
           "current_role", USER);
 
   private Paraphrases() {}
+
+  /** Whether a translation has the paraphrase of {@code session_user}. */
+  public static boolean readsLogin(String translation) {
+    return translation.contains(LOGIN);
+  }
+
+  /** Whether a translation has the paraphrase of {@code current_user}. */
+  public static boolean readsUser(String translation) {
+    return translation.contains(ROLE);
+  }
 
   public static Template parentheses() throws StatementException {
     return Template.of("(?1)");

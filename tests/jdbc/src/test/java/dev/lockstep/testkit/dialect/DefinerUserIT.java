@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.dialect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.support.PostgresServer;
@@ -65,6 +66,48 @@ final class DefinerUserIT {
       SELECT what || ' ' || who FROM log ORDER BY n
       """;
 
+  /** A trigger's condition and a parameter's default are not part of the body. */
+  private static final String AROUND_THE_BODY =
+      """
+      CREATE TABLE sale (n int, who text)
+      CREATE TRIGGER stamp BEFORE INSERT ON sale FOR EACH ROW WHEN (current_user = 'test') \
+      EXECUTE FUNCTION stamp()
+      CREATE TRIGGER audit AFTER INSERT ON sale FOR EACH ROW WHEN (current_user = 'test') \
+      EXECUTE FUNCTION audit()
+      CREATE FUNCTION given(who text DEFAULT current_user) RETURNS text LANGUAGE sql \
+      SECURITY DEFINER AS 'SELECT who || current_user'
+      ALTER FUNCTION given OWNER TO bob
+      DELETE FROM log
+      INSERT INTO sale VALUES (1)
+      SELECT who FROM sale
+      SELECT who FROM log
+      SELECT given()
+      SELECT given() FROM sale
+      """;
+
+  private static final String WITHOUT_THE_WORD =
+      """
+      CREATE ROLE nobody
+      CREATE VIEW me AS SELECT current_user::text AS who
+      CREATE VIEW me_too AS SELECT who FROM me
+      CREATE FUNCTION may() RETURNS text LANGUAGE sql SECURITY DEFINER AS $$ SELECT concat( \
+      has_table_privilege('log', 'select'), has_column_privilege('log', 'who', 'select'), \
+      pg_has_role('bob', 'member'), has_table_privilege('bob', 'log', 'select')) $$
+      CREATE FUNCTION viewed(wanted boolean) RETURNS text LANGUAGE plpgsql SECURITY DEFINER \
+      AS $$ BEGIN IF wanted THEN RETURN (SELECT who FROM me_too); END IF; RETURN 'no'; END $$
+      CREATE FUNCTION listed() RETURNS SETOF text LANGUAGE sql SECURITY DEFINER \
+      AS $$ SELECT table_name::text FROM information_schema.tables WHERE table_name = 'log' $$
+      SELECT viewed(true) || l FROM sale, listed() l
+      ALTER FUNCTION may OWNER TO nobody
+      ALTER FUNCTION viewed OWNER TO bob
+      ALTER FUNCTION listed OWNER TO bob
+      SELECT may()
+      SELECT may() FROM sale
+      SELECT viewed(true)
+      SELECT viewed(n = 0) FROM sale
+      SELECT * FROM listed()
+      """;
+
   @Test
   void userIsThatOfPostgres(@TempDir Path data, @TempDir Path postgresData) throws Exception {
     try (PostgresServer postgres = PostgresServer.start(postgresData);
@@ -80,7 +123,16 @@ final class DefinerUserIT {
             """);
       }
       try (Connection ours = DriverManager.getConnection(url, "test", PASSWORD)) {
-        assertThat(run(ours, SCRIPT)).isEqualTo(run(theirs, SCRIPT));
+        for (String script : List.of(SCRIPT, AROUND_THE_BODY, WITHOUT_THE_WORD)) {
+          assertThat(run(ours, script)).isEqualTo(run(theirs, script));
+        }
+        for (String folded : List.of("viewed(n = 1) FROM sale", "l FROM sale, listed() l")) {
+          assertThatExceptionOfType(SQLException.class)
+              .isThrownBy(() -> run(ours, "SELECT " + folded))
+              .withMessageContaining("depends on current_user")
+              .extracting(SQLException::getSQLState)
+              .isEqualTo("0AL01");
+        }
         assertThat(run(ours, "SELECT old()")).as("with the built-in owner").containsExactly("test");
       }
     }
