@@ -7,16 +7,13 @@ import static dev.lockstep.testkit.placement.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.protocol.AdminRequest.GetMembers;
-import dev.lockstep.protocol.AdminResponse;
 import dev.lockstep.server.cli.Main;
 import dev.lockstep.server.disk.FileOperations;
-import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.Incarnations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -111,7 +108,8 @@ final class OldCopiesIT {
   void writesThatARestoredDirectoryHasCostAreKeptAndReported() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
       String url = in(cluster.jdbcUrl(), "shop");
-      awaitIncarnations(cluster);
+      // The entry with the incarnations must not be among the lost ones.
+      await().atMost(PATIENCE).until(() -> Incarnations.areLogged(cluster));
       run(url, TABLE);
       awaitRow(cluster, "n2", "shop");
       awaitRow(cluster, "n3", "shop");
@@ -148,23 +146,6 @@ final class OldCopiesIT {
           .untilAsserted(() -> assertThat(status(cluster)).contains(MAY_HOLD).endsWith("exit 1"));
       assertThat(rowsIn(cluster.databaseDirectory("n1").resolve("condemned"))).contains("lost");
     }
-  }
-
-  /**
-   * Waits until the leader has logged the members' incarnations, which it does soon after the
-   * start. That entry must not be among the lost ones.
-   */
-  private static void awaitIncarnations(LocalCluster cluster) {
-    int port = Integer.parseInt(addressOf(cluster, "n1").split(":", -1)[1]);
-    List<InetSocketAddress> node = List.of(new InetSocketAddress("127.0.0.1", port));
-    await()
-        .atMost(PATIENCE)
-        .ignoreExceptionsInstanceOf(IOException.class)
-        .until(() ->
-            LeaderCall.ask(node, AdminResponse.Members.class, new GetMembers(), 1_000)
-                .members()
-                .stream()
-                .noneMatch(member -> member.incarnation().isEmpty()));
   }
 
   private Path copyOf(Path source) throws IOException {

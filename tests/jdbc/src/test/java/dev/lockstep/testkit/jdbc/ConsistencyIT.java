@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.testkit.support.Incarnations;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -192,6 +193,8 @@ final class ConsistencyIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void boundedAsksNobodyAfterAReadThatPassedAWrite(boolean inTransactions) throws Exception {
+    // No read passes a change of the members.
+    await().atMost(PATIENCE).until(() -> Incarnations.areLogged(cluster));
     write("CREATE TABLE other (n INTEGER)");
     catchUp(behind);
     try (Connection reader = reader(behind, "bounded&maxStaleness=60m", inTransactions)) {
