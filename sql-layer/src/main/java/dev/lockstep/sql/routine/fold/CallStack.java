@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param definers those of them that decide who {@code current_user} is
  * @param namespace that of the innermost body
  * @param reads collects what all of them read
+ * @param caller who calls the innermost function
  * @param actor with whose rights the innermost body runs
  * @param rights collects what all of them need
  * @param entered collects all functions that are pushed
@@ -36,6 +37,7 @@ record CallStack(
     List<Routine> definers,
     Namespace namespace,
     ReadSet reads,
+    Actor caller,
     Actor actor,
     BodyRights rights,
     List<Routine> entered,
@@ -43,13 +45,14 @@ record CallStack(
 
   private static final int DEPTH_MAX = 32;
 
-  static CallStack empty(FunctionFolding folding, Namespace caller) {
+  static CallStack empty(FunctionFolding folding, Namespace namespace) {
     return new CallStack(
         folding,
         List.of(),
         List.of(),
-        caller,
+        namespace,
         new ReadSet(folding.catalog()),
+        Actor.CALLER,
         Actor.CALLER,
         new BodyRights(folding.catalog()),
         new ArrayList<>(),
@@ -57,13 +60,15 @@ record CallStack(
   }
 
   /** Returns an empty stack for an expression of a table or index. */
-  static CallStack ofDefinition(FunctionFolding folding, Namespace caller, List<Routine> entered) {
+  static CallStack ofDefinition(
+      FunctionFolding folding, Namespace namespace, List<Routine> entered) {
     return new CallStack(
         folding,
         List.of(),
         List.of(),
-        caller,
+        namespace,
         new ReadSet(folding.catalog()),
+        Actor.CALLER,
         Actor.CALLER,
         new BodyRights(folding.catalog()),
         entered,
@@ -85,15 +90,16 @@ record CallStack(
     }
     entered.add(routine);
     RoutineRights known = new RoutineRights(catalog().namespace().schema());
-    Actor caller = trigger == null ? actor : known.firing(trigger, actor);
-    rights.add(known.toCall(routine, caller));
+    Actor calling = trigger == null ? actor : known.firing(trigger, actor);
+    rights.add(known.toCall(routine, calling));
     return new CallStack(
         folding,
         append(routines, routine),
         routine.isSecurityDefiner() ? append(definers, routine) : definers,
         namespace.inside(routine, trigger),
         reads,
-        known.inside(routine, caller),
+        calling,
+        known.inside(routine, calling),
         rights,
         entered,
         avoidsSubqueries);
@@ -105,18 +111,36 @@ record CallStack(
 
   CallStack as(Actor other) {
     return new CallStack(
-        folding, routines, definers, namespace, reads, other, rights, entered, avoidsSubqueries);
+        folding,
+        routines,
+        definers,
+        namespace,
+        reads,
+        caller,
+        other,
+        rights,
+        entered,
+        avoidsSubqueries);
   }
 
   /**
    * Returns the stack for what comes before the innermost body: the defaults of its parameters, or
-   * the condition of its trigger. There, {@code current_user} is still the caller.
+   * the condition of its trigger. The caller evaluates those, as itself and with its rights.
    */
   CallStack beforeBody() {
     List<Routine> outer =
         routine().isSecurityDefiner() ? definers.subList(0, definers.size() - 1) : definers;
     return new CallStack(
-        folding, routines, outer, namespace, reads, actor, rights, entered, avoidsSubqueries);
+        folding,
+        routines,
+        outer,
+        namespace,
+        reads,
+        caller,
+        caller,
+        rights,
+        entered,
+        avoidsSubqueries);
   }
 
   Routine routine() {

@@ -120,15 +120,16 @@ public final class ProgramCompiler {
     RoutineRights known = new RoutineRights(catalog.namespace().schema());
     // A commit has the code of all deferred triggers, but needs rights only for the queued ones.
     Actor writer = origin == TriggerUnit.Origin.QUEUE ? Actor.SYSTEM : caller.actor;
-    Actor actor = known.inside(function, known.firing(trigger, writer));
+    Actor firing = known.firing(trigger, writer);
+    Actor actor = known.inside(function, firing);
     Unit unit = new Unit(this, function, caller.namespace.inside(function, trigger), actor);
     int index =
         indexOf(
-            List.of(trigger, operation, unit.namespace.options(), origin, actor),
+            List.of(trigger, operation, unit.namespace.options(), origin, firing),
             new Entry(
                 nameOf(function),
                 unit,
-                () -> new TriggerUnit(trigger, operation, function, unit).compile(origin)));
+                () -> new TriggerUnit(trigger, operation, function, unit).compile(origin, firing)));
     if (!triggerLevels.contains(index)) {
       triggerLevels.addAll(
           Collections.nCopies(origin == TriggerUnit.Origin.KEY_ACTION ? 2 : 1, index));

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.routine.procedure;
 
 import dev.lockstep.sql.catalog.CatalogTable;
+import dev.lockstep.sql.pipeline.statement.Actor;
 import dev.lockstep.sql.pipeline.statement.AnalyzedStatement;
 import dev.lockstep.sql.routine.variable.ExecutedStatement;
 import dev.lockstep.sql.routine.variable.ExecutedTexts;
@@ -85,7 +86,8 @@ final class TriggerUnit {
     return fields;
   }
 
-  void compile(Origin origin) throws StatementException, SQLException {
+  /** Takes the actor that calls the function. It evaluates WHEN, also for a definer. */
+  void compile(Origin origin, Actor firing) throws StatementException, SQLException {
     boolean wasDeferred = origin == Origin.QUEUE;
     unit.trigger = this;
     Scope scope = newScope();
@@ -100,8 +102,11 @@ final class TriggerUnit {
     }
     TriggerConstants.of(trigger, operation, unit.catalog).forEach(scope::declareConstant);
     if (trigger.when() != null && !wasDeferred) {
+      Actor ofBody = unit.actor;
+      unit.actor = firing;
       unit.values.jumpUnless(
           unit.resolveStored(TriggerDepth.inCondition(trigger.when()), scope), scope.exit);
+      unit.actor = ofBody;
     }
     if (trigger.kind().isDeferrable() && !wasDeferred) {
       String form = DeferredFiring.formOf(operation, fields);

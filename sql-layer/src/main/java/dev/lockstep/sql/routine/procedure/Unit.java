@@ -45,8 +45,8 @@ final class Unit {
   final Calls calls = new Calls(this);
   final BoundValues bound;
 
-  /** Who needs the rights for this routine's statements. */
-  final Actor actor;
+  /** Who needs the rights for the statements that are being compiled. */
+  Actor actor;
 
   /** Gives the names in the routine's body their meaning. */
   final Namespace namespace;

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a SECURITY DEFINER routine, {@code current_user} is its owner, however the routine runs. */
 final class DefinerUserIT {
@@ -134,6 +136,53 @@ final class DefinerUserIT {
               .isEqualTo("0AL01");
         }
         assertThat(run(ours, "SELECT old()")).as("with the built-in owner").containsExactly("test");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BEFORE", "AFTER"})
+  void conditionOfATriggerHasTheRightsOfTheWriter(String moment, @TempDir Path data)
+      throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(data, 1)) {
+      String url = cluster.jdbcUrl() + "?failoverTimeout=5m";
+      try (Connection first = DriverManager.getConnection(url)) {
+        run(first, "CREATE USER test SUPERUSER PASSWORD 'long-enough'");
+      }
+      try (Connection connection = DriverManager.getConnection(url, "test", PASSWORD)) {
+        run(
+            connection,
+            """
+            CREATE TABLE secret AS SELECT 1 AS n
+            CREATE TABLE shown AS SELECT 1 AS n
+            CREATE FUNCTION lent() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER \
+            AS $$ BEGIN NEW.n := (SELECT n FROM secret); RETURN NEW; END $$
+            CREATE ROLE guest
+            GRANT CREATE ON SCHEMA public TO guest
+            GRANT EXECUTE ON FUNCTION lent() TO guest
+            GRANT SELECT ON shown TO guest
+            SET ROLE guest
+            """);
+        for (String table : List.of("shown", "secret")) {
+          run(
+              connection,
+              """
+              CREATE TABLE beside_%1$s (n int)
+              CREATE FUNCTION in_%1$s(m int) RETURNS boolean LANGUAGE sql \
+              AS 'SELECT m IN (SELECT n FROM %1$s)'
+              CREATE TRIGGER peek %2$s INSERT ON beside_%1$s FOR EACH ROW \
+              WHEN (in_%1$s(NEW.n)) EXECUTE FUNCTION lent()
+              """
+                  .formatted(table, moment));
+        }
+
+        assertThat(run(connection, "INSERT INTO beside_shown VALUES (1) RETURNING n"))
+            .containsExactly("1");
+        assertThatExceptionOfType(SQLException.class)
+            .isThrownBy(() -> run(connection, "INSERT INTO beside_secret VALUES (1)"))
+            .withMessageContaining("table secret")
+            .extracting(SQLException::getSQLState)
+            .isEqualTo("42501");
       }
     }
   }
